@@ -85,7 +85,8 @@ class DemonstrationTest {
                 .at("/items/0/id")
                 .asString();
 
-        assertThat(MinutesPdfText.flat(MinutesPdfText.text(client.bytes("director", "/api/minutes/" + minutes + "/pdf?lang=es"))))
+        assertThat(MinutesPdfText.flat(
+                        MinutesPdfText.text(client.bytes("director", "/api/minutes/" + minutes + "/pdf?lang=es"))))
                 .contains("Recomendaciones", "Presentar los indicadores por tamaño de empresa.");
         try (PDDocument pack = Loader.loadPDF(
                 client.bytes("advisor3", "/api/sessions/" + sessions.at("/0/id").asString() + "/pack.pdf"))) {

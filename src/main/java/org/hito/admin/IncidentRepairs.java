@@ -2,9 +2,9 @@ package org.hito.admin;
 
 import java.util.Objects;
 import java.util.UUID;
-import org.hito.audit.AuditStream;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.hito.platform.NotFound;
 import org.hito.platform.StateConflict;
 import org.hito.workflow.engine.StuckJobs;

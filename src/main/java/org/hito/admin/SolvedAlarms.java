@@ -6,12 +6,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLogAlarm;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Checkpoints;
 import org.hito.audit.RecordAlarm;
 import org.hito.audit.RecordAlarms;
-import org.hito.audit.AuditLogAlarm;
-import org.hito.audit.AuditEntry;
 import org.hito.audit.record.EarlierFacts;
 import org.hito.audit.record.SearchIndexCheck;
 import org.hito.identity.People;
@@ -40,7 +40,8 @@ public class SolvedAlarms implements EarlierFacts {
     private final JdbcClient jdbc;
     private final RecordAlarms records;
 
-    SolvedAlarms(Checkpoints checkpoints, SearchIndexCheck search, People people, JdbcClient jdbc, RecordAlarms records) {
+    SolvedAlarms(
+            Checkpoints checkpoints, SearchIndexCheck search, People people, JdbcClient jdbc, RecordAlarms records) {
         this.checkpoints = checkpoints;
         this.search = search;
         this.people = people;
@@ -131,10 +132,7 @@ public class SolvedAlarms implements EarlierFacts {
 
     Permission permission() {
         PersonView user = people.current();
-        return Permission.granted()
-                .unless(
-                        !user.oversees(),
-                        () -> new NotAllowed("problem.administrators-only"));
+        return Permission.granted().unless(!user.oversees(), () -> new NotAllowed("problem.administrators-only"));
     }
 
     private PersonView requireReader() {

@@ -2,9 +2,9 @@ package org.hito.annulment;
 
 import java.util.List;
 import org.hito.audit.record.Amendments;
+import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
-import org.hito.audit.record.AuditedRows;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 

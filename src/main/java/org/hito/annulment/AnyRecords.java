@@ -74,7 +74,8 @@ public class AnyRecords implements SubjectLoader<AnyRecord> {
         Permission ofType = record.apply(Annullable::permission);
         return ofType.unless(
                 annulments.find(record.type(), record.id()),
-                it -> StateConflict.harmless(it.replacedBy() == null ? "problem.record-annulled" : "problem.record-replaced"));
+                it -> StateConflict.harmless(
+                        it.replacedBy() == null ? "problem.record-annulled" : "problem.record-replaced"));
     }
 
     @Override

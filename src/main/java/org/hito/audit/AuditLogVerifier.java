@@ -100,8 +100,9 @@ public class AuditLogVerifier {
         checkpoints.alarms().forEach(it -> names.add(it.stream()));
         names.remove(AuditLogAlarm.CHECKPOINTS);
         CommitsSinceCheckpoint commitsSinceCheckpoint = checkpoints.appended();
-        List<StreamResult> walked =
-                names.stream().map(name -> walk(name, notedHeads, commitsSinceCheckpoint)).toList();
+        List<StreamResult> walked = names.stream()
+                .map(name -> walk(name, notedHeads, commitsSinceCheckpoint))
+                .toList();
         saveAlarms(walked, commitsSinceCheckpoint);
         List<Verdict> verdicts =
                 new ArrayList<>(walked.stream().map(this::verdict).toList());
@@ -127,7 +128,8 @@ public class AuditLogVerifier {
     private record StreamResult(String stream, long entries, List<Problem> problems) {}
 
     private StreamResult walk(String stream, NotedHeads notedHeads, CommitsSinceCheckpoint commitsSinceCheckpoint) {
-        StreamVerification walk = new StreamVerification(jdbc, json, stream, notedHeads, StreamHead.START, commitsSinceCheckpoint.check());
+        StreamVerification walk = new StreamVerification(
+                jdbc, json, stream, notedHeads, StreamHead.START, commitsSinceCheckpoint.check());
         List<Problem> problems = walk.problems();
         return new StreamResult(stream, walk.entries(), problems);
     }

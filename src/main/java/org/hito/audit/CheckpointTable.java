@@ -4,8 +4,8 @@ import java.sql.Timestamp;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import org.hito.audit.CheckpointFiles.Reading;
 import org.hito.audit.AuditLogVerifier.Flaw;
+import org.hito.audit.CheckpointFiles.Reading;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**

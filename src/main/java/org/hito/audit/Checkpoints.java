@@ -12,9 +12,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.hito.audit.CheckpointFiles.Reading;
 import org.hito.audit.AuditLogVerifier.Flaw;
 import org.hito.audit.AuditLogVerifier.Problem;
+import org.hito.audit.CheckpointFiles.Reading;
 import org.hito.platform.AsOfTime;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.Value;
@@ -324,7 +324,8 @@ public class Checkpoints {
     NotedHeads pinsReadAnew() {
         Instant now = clock.instant();
         List<AuditLogAlarm> changed = files.changed().stream()
-                .map(it -> AuditLogAlarm.found(AuditLogAlarm.CHECKPOINTS, new Problem(it, Flaw.CHECKPOINT_CHANGED), now))
+                .map(it ->
+                        AuditLogAlarm.found(AuditLogAlarm.CHECKPOINTS, new Problem(it, Flaw.CHECKPOINT_CHANGED), now))
                 .toList();
         if (!files.readAnew().flaws().isEmpty()
                 || alarms.stream().anyMatch(this::isRestored)

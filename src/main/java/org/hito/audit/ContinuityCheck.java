@@ -62,7 +62,9 @@ final class ContinuityCheck {
                 breaks.add(AuditLogAlarm.found(stream, replaced(stream, from), now));
             } else if (!from.equals(heads.get(stream)) || notedHeads.last(stream) > from.seq()) {
                 new StreamVerification(jdbc, json, stream, notedHeads, from, commits)
-                        .problems().stream().findFirst().ifPresent(it -> breaks.add(AuditLogAlarm.found(stream, it, now)));
+                        .problems().stream()
+                                .findFirst()
+                                .ifPresent(it -> breaks.add(AuditLogAlarm.found(stream, it, now)));
             }
         }
         return breaks;
@@ -93,7 +95,8 @@ final class ContinuityCheck {
 
     /** The number of the last entry before the first invalid one. */
     long validUntil(String stream, NotedHeads notedHeads) {
-        return new StreamVerification(jdbc, json, stream, notedHeads, StreamHead.START, new CommitCheck(jdbc, it -> Long.MAX_VALUE))
+        return new StreamVerification(
+                        jdbc, json, stream, notedHeads, StreamHead.START, new CommitCheck(jdbc, it -> Long.MAX_VALUE))
                 .problems().stream()
                         .mapToLong(it -> Math.max(0, it.seq() - 1))
                         .min()

@@ -41,7 +41,11 @@ public class HistorySearch {
      * @param places the entries that have it outside their data, as a hash
      */
     public record Term(
-            List<String> patterns, @Nullable String exactly, Set<String> events, Set<UUID> things, List<EntryRef> places) {
+            List<String> patterns,
+            @Nullable String exactly,
+            Set<String> events,
+            Set<UUID> things,
+            List<EntryRef> places) {
 
         public Term(List<String> patterns, Set<String> events, Set<UUID> things) {
             this(patterns, null, events, things, List.of());

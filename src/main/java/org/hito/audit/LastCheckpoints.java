@@ -74,6 +74,7 @@ record LastCheckpoints(SignedCheckpoint last, Map<String, StreamHead> heads, int
 
     boolean reach(Map<String, Long> wanted) {
         return wanted.entrySet().stream()
-                .allMatch(it -> heads.getOrDefault(it.getKey(), StreamHead.START).seq() >= it.getValue());
+                .allMatch(
+                        it -> heads.getOrDefault(it.getKey(), StreamHead.START).seq() >= it.getValue());
     }
 }

@@ -296,7 +296,8 @@ final class RecordPairs {
     void differences(Consumer<Difference> found) {
         List<MatchedSides> all = new ArrayList<>();
         match((key, told, kept) -> all.add(new MatchedSides(key, told, kept)));
-        List<MatchedSides> missed = all.stream().filter(it -> it.kept == NOTHING).toList();
+        List<MatchedSides> missed =
+                all.stream().filter(it -> it.kept == NOTHING).toList();
         Set<MatchedSides> taken = Collections.newSetFromMap(new IdentityHashMap<>());
         Map<MatchedSides, MatchedSides> renamed = new IdentityHashMap<>();
         all.stream().filter(it -> it.told == NOTHING).forEach(now -> missed.stream()

@@ -113,8 +113,8 @@ public final class RestoredAuditLog {
         long entries = 0;
         long streams = 0;
         for (String stream : seen.streams()) {
-            long gone =
-                    seen.last(stream) - heads.getOrDefault(stream, StreamHead.START).seq();
+            long gone = seen.last(stream)
+                    - heads.getOrDefault(stream, StreamHead.START).seq();
             if (gone > 0) {
                 entries += gone;
                 streams++;

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.hito.audit.Checkpoints.Signer;
 import org.hito.audit.AuditLogVerifier.Flaw;
+import org.hito.audit.Checkpoints.Signer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -134,7 +134,8 @@ record SignedCheckpoint(String hash, String publicKey, JsonNode statement) {
                 .path(HEADS)
                 .forEachEntry((stream, head) -> heads.put(
                         stream,
-                        new StreamHead(head.path("seq").asLong(), head.path("hash").asString(""))));
+                        new StreamHead(
+                                head.path("seq").asLong(), head.path("hash").asString(""))));
         return heads;
     }
 

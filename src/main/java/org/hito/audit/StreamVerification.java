@@ -41,7 +41,13 @@ final class StreamVerification {
      * @param notedHeads the noted heads, read before the verification starts
      * @param from the last entry that is trusted
      */
-    StreamVerification(JdbcTemplate jdbc, JsonMapper json, String stream, NotedHeads notedHeads, StreamHead from, CommitCheck commits) {
+    StreamVerification(
+            JdbcTemplate jdbc,
+            JsonMapper json,
+            String stream,
+            NotedHeads notedHeads,
+            StreamHead from,
+            CommitCheck commits) {
         this.jdbc = jdbc;
         this.json = json;
         this.stream = stream;

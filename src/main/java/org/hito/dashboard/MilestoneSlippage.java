@@ -42,7 +42,9 @@ public class MilestoneSlippage {
             return "";
         }
         Move move = of(initiative, phase);
-        return move.from().equals(move.to()) ? "" : message("portfolio.moved.first", dateFormatter.day(move.from()), by(move));
+        return move.from().equals(move.to())
+                ? ""
+                : message("portfolio.moved.first", dateFormatter.day(move.from()), by(move));
     }
 
     /** Describes by how many working days the date was postponed or brought forward. */

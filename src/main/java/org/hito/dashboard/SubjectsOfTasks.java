@@ -43,7 +43,8 @@ class SubjectsOfTasks {
             Map<UUID, String> names =
                     bodies.names(all.stream().map(Session::body).collect(toSet()));
             return all.stream()
-                    .collect(toMap(Session::id, it -> names.get(it.body()) + ", " + dateFormatter.moment(it.planned())));
+                    .collect(
+                            toMap(Session::id, it -> names.get(it.body()) + ", " + dateFormatter.moment(it.planned())));
         });
     }
 }

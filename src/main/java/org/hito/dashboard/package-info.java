@@ -42,4 +42,3 @@ import org.hito.platform.web.ApiSubject;
 import org.hito.platform.web.ApiTag;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.modulith.ApplicationModule;
-

@@ -140,8 +140,9 @@ class DemoActionRunner {
     }
 
     List<TaskView> open(String username, UUID initiative) {
-        return currentUser.as(ActingUser.person(id(username)), () -> tasks.page(initiative, MyTasks.Scope.BOTH, null, 50)
-                .items());
+        return currentUser.as(
+                ActingUser.person(id(username)),
+                () -> tasks.page(initiative, MyTasks.Scope.BOTH, null, 50).items());
     }
 
     /** Completes a task with the story's answers. Uploads the evidence first. */
@@ -156,7 +157,8 @@ class DemoActionRunner {
         as(username, () -> {
             TaskForms.PreparedForm preparedForm = handle.form(task);
             ObjectNode told = texts.answers(form, own, words, day);
-            ObjectNode data = (ObjectNode) withEvidence(merged(preparedForm, told), initiative, preparedForm.reference());
+            ObjectNode data =
+                    (ObjectNode) withEvidence(merged(preparedForm, told), initiative, preparedForm.reference());
             complete.execute(task, data);
             return null;
         });

@@ -18,11 +18,11 @@ import org.hito.council.session.CloseSession;
 import org.hito.council.session.ConveneSession;
 import org.hito.council.session.CountPoint;
 import org.hito.council.session.OpenPoint;
-import org.hito.council.session.SessionTextRequest;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionList;
 import org.hito.council.session.SessionMode;
 import org.hito.council.session.SessionSeat;
+import org.hito.council.session.SessionTextRequest;
 import org.hito.council.session.TakeAttendance;
 import org.hito.demo.DatedActions.Action;
 import org.hito.demo.DemoStory.Advice;
@@ -103,7 +103,8 @@ class DemoAdvice {
 
     private void convene(Advice advice, LocalDate day) {
         List<ConveneSession.Plan.NewMatter> agenda = advice.points().stream()
-                .map(point -> new ConveneSession.Plan.NewMatter(point.path("title").asString(), ""))
+                .map(point ->
+                        new ConveneSession.Plan.NewMatter(point.path("title").asString(), ""))
                 .toList();
         convene.execute(new ConveneSession.Plan(
                 council(advice),

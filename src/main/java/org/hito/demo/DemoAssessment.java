@@ -21,7 +21,8 @@ class DemoAssessment implements DemoFeature {
     private final DemoInitiatives initiatives;
     private final DemoActionRunner acts;
 
-    DemoAssessment(Questionnaires questionnaires, Commands commands, DemoInitiatives initiatives, DemoActionRunner acts) {
+    DemoAssessment(
+            Questionnaires questionnaires, Commands commands, DemoInitiatives initiatives, DemoActionRunner acts) {
         this.questionnaires = questionnaires;
         this.commands = commands;
         this.initiatives = initiatives;

@@ -45,7 +45,8 @@ class DemoBodies {
     private final Commands runner;
     private final CommunitySettingEditor settings;
 
-    DemoBodies(DemoActionRunner acts, Bodies bodies, AddBody addBody, Commands runner, CommunitySettingEditor settings) {
+    DemoBodies(
+            DemoActionRunner acts, Bodies bodies, AddBody addBody, Commands runner, CommunitySettingEditor settings) {
         this.acts = acts;
         this.bodies = bodies;
         this.addBody = addBody;

@@ -2,8 +2,8 @@ package org.hito.demo;
 
 import java.util.UUID;
 import org.hito.firms.commitment.CheckCommitments;
-import org.hito.firms.commitment.Commitments;
 import org.hito.firms.commitment.CommitmentWithResult;
+import org.hito.firms.commitment.Commitments;
 import org.hito.workflow.task.FormCommands;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;

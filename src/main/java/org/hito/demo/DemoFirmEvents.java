@@ -8,11 +8,11 @@ import org.hito.command.Target;
 import org.hito.demo.DemoStory.OperationStep;
 import org.hito.firms.deal.AgreeContact;
 import org.hito.firms.deal.RecordDeal;
-import org.hito.firms.event.ConveneFirmEvent;
-import org.hito.firms.event.FirmEvents;
 import org.hito.firms.event.CheckInGuests;
 import org.hito.firms.event.CheckInRequest;
 import org.hito.firms.event.CheckInRequest.CheckInMark;
+import org.hito.firms.event.ConveneFirmEvent;
+import org.hito.firms.event.FirmEvents;
 import org.hito.form.FormOption;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
@@ -72,7 +72,10 @@ class DemoFirmEvents {
     private void at(UUID encounter, OperationStep it) {
         switch (it.what()) {
             case "door" ->
-                runner.run(CheckInGuests.class, Target.of(encounter), new CheckInRequest(marks(encounter, it.data()), null));
+                runner.run(
+                        CheckInGuests.class,
+                        Target.of(encounter),
+                        new CheckInRequest(marks(encounter, it.data()), null));
             case "agreed" ->
                 commands.submit(
                         AgreeContact.class,
@@ -114,7 +117,8 @@ class DemoFirmEvents {
         PreparedForm preparedForm = commands.form(RecordDeal.class, encounter);
         List<CheckInMark> marks = new ArrayList<>();
         data.path("came")
-                .forEach(it -> marks.add(new CheckInMark(option(preparedForm, "seller", it.asString()), null, true, null)));
+                .forEach(it ->
+                        marks.add(new CheckInMark(option(preparedForm, "seller", it.asString()), null, true, null)));
         data.path("unannounced").forEach(it -> marks.add(new CheckInMark(null, it.asString(), true, null)));
         return marks;
     }

@@ -58,8 +58,8 @@ class DemoFunders implements DemoFeature {
     @Override
     public List<Action> acts(LocalDate today) {
         return Stream.of(texts.read("funders.json", today, Sample[].class))
-                .flatMap(
-                        sample -> sample.steps().stream().map(it -> new Action(it.by(), it.day(), () -> play(sample, it))))
+                .flatMap(sample ->
+                        sample.steps().stream().map(it -> new Action(it.by(), it.day(), () -> play(sample, it))))
                 .toList();
     }
 

@@ -25,7 +25,11 @@ class DemoGroups {
     private final JsonMapper json;
 
     DemoGroups(
-            DemoActionRunner acts, DemoInitiatives initiatives, FormCommands commands, WorkingGroups groups, JsonMapper json) {
+            DemoActionRunner acts,
+            DemoInitiatives initiatives,
+            FormCommands commands,
+            WorkingGroups groups,
+            JsonMapper json) {
         this.acts = acts;
         this.initiatives = initiatives;
         this.commands = commands;

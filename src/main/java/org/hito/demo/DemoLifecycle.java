@@ -15,17 +15,17 @@ import org.hito.command.Target;
 import org.hito.council.advisory.CloseConsultation;
 import org.hito.council.advisory.Consultations;
 import org.hito.council.body.BodyKind;
-import org.hito.council.round.Recuse;
 import org.hito.council.round.RecusalRequest;
+import org.hito.council.round.Recuse;
 import org.hito.creation.phase.HoldInitiative;
 import org.hito.creation.phase.ResumeInitiative;
 import org.hito.creation.registration.RegisterInitiativeCommand;
-import org.hito.demo.DemoStory.StoryBallot;
 import org.hito.demo.DemoStory.InitiativeStory;
 import org.hito.demo.DemoStory.Step;
+import org.hito.demo.DemoStory.StoryBallot;
 import org.hito.workflow.task.FormCommands;
-import org.hito.workflow.task.TaskOperations;
 import org.hito.workflow.task.MyTasks.TaskView;
+import org.hito.workflow.task.TaskOperations;
 import org.hito.workflow.task.TaskRow;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Profile;
@@ -142,7 +142,10 @@ class DemoLifecycle {
             LocalDate day = acts.today();
             return over
                     ? begin(nextStep.step() + 1, day.plusDays(1))
-                    : new NextStep(acts.timeOn(day.plusDays(Math.max(1, step.every())), initiativeStory.key()), nextStep.step(), nextStep.done() + 1);
+                    : new NextStep(
+                            acts.timeOn(day.plusDays(Math.max(1, step.every())), initiativeStory.key()),
+                            nextStep.step(),
+                            nextStep.done() + 1);
         }
 
         /** Schedules a step on its own date if it has one, otherwise on the given day. */
@@ -158,14 +161,16 @@ class DemoLifecycle {
     /** Runs one action of a step and returns whether it was the last. */
     private boolean play(InitiativeStory initiativeStory, Step step, int done) {
         if (step.what().equals(REGISTER)) {
-            ObjectNode registration = (ObjectNode) texts.resolvePlaceholders(initiativeStory.registration(), initiativeStory.words(), acts.today());
+            ObjectNode registration = (ObjectNode)
+                    texts.resolvePlaceholders(initiativeStory.registration(), initiativeStory.words(), acts.today());
             acts.as(
                     DIRECTOR,
                     () -> commands.submit(
                             RegisterInitiativeCommand.class, RegisterInitiativeCommand.demonstration(), registration));
             return true;
         }
-        UUID initiative = initiatives.named(initiativeStory.registration().path("name").asString());
+        UUID initiative =
+                initiatives.named(initiativeStory.registration().path("name").asString());
         return switch (step.what()) {
             case "work" -> work(initiative, initiativeStory, step);
             case "vote" -> vote(initiative, step, done);
@@ -197,7 +202,8 @@ class DemoLifecycle {
                         HoldInitiative.class,
                         Target.of(initiative),
                         ReasonAndDateRequest.of(grounds, Objects.toString(step.untilDate(), "")));
-            case "resume" -> runner.run(ResumeInitiative.class, Target.of(initiative), ReasonAndDateRequest.of(grounds, null));
+            case "resume" ->
+                runner.run(ResumeInitiative.class, Target.of(initiative), ReasonAndDateRequest.of(grounds, null));
             default -> throw new IllegalStateException("The demonstration knows no step " + step.what());
         }
     }
@@ -240,7 +246,8 @@ class DemoLifecycle {
     private Optional<Work> work(String role, UUID initiative, InitiativeStory initiativeStory) {
         return tasks.openTo(role, initiative).stream()
                 .filter(it -> PROCESSES.contains(it.process()))
-                .filter(it -> initiativeStory.advisers() != null || !it.process().equals(FOUNDING))
+                .filter(it ->
+                        initiativeStory.advisers() != null || !it.process().equals(FOUNDING))
                 .findFirst()
                 .map(it -> new Work(role, it));
     }
@@ -268,7 +275,12 @@ class DemoLifecycle {
         acts.open(storyBallot.by(), initiative).stream()
                 .filter(it -> it.definition().equals(OPINION) && it.project() == null)
                 .forEach(it -> acts.complete(
-                        storyBallot.by(), initiative, it.id(), it.form(), Map.of(OPINION, opinion), initiativeStory.words()));
+                        storyBallot.by(),
+                        initiative,
+                        it.id(),
+                        it.form(),
+                        Map.of(OPINION, opinion),
+                        initiativeStory.words()));
         return done + 1 == casts.size();
     }
 

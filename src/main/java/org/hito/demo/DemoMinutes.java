@@ -34,7 +34,8 @@ class DemoMinutes {
         acts.run(chair, () -> runner.run(ApproveMinutes.class, Target.of(drafted)));
         acts.run(
                 chair,
-                () -> runner.run(SignMinutes.class, Target.of(drafted), new MinutesSignatureRequest(PASSWORD, statement, null)));
+                () -> runner.run(
+                        SignMinutes.class, Target.of(drafted), new MinutesSignatureRequest(PASSWORD, statement, null)));
     }
 
     /** The secretary adds the second signature, which closes the minutes. */
@@ -42,7 +43,8 @@ class DemoMinutes {
         UUID drafted = last(body);
         acts.run(
                 SECRETARY,
-                () -> runner.run(SignMinutes.class, Target.of(drafted), new MinutesSignatureRequest(PASSWORD, statement, null)));
+                () -> runner.run(
+                        SignMinutes.class, Target.of(drafted), new MinutesSignatureRequest(PASSWORD, statement, null)));
     }
 
     UUID last(UUID body) {

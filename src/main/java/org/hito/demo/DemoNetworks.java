@@ -41,7 +41,9 @@ class DemoNetworks {
         if (it.what().equals("network")) {
             data.put("foundedOn", it.day().toString());
             commands.submit(
-                    FoundNetwork.class, initiative, resolveLabels(commands.form(FoundNetwork.class, initiative), data, FIRMS));
+                    FoundNetwork.class,
+                    initiative,
+                    resolveLabels(commands.form(FoundNetwork.class, initiative), data, FIRMS));
             return;
         }
         UUID network = networks.of(initiative).stream()
@@ -53,10 +55,14 @@ class DemoNetworks {
         switch (it.what()) {
             case "network-join" ->
                 commands.submit(
-                        JoinNetwork.class, network, resolveLabels(commands.form(JoinNetwork.class, network), data, FIRM));
+                        JoinNetwork.class,
+                        network,
+                        resolveLabels(commands.form(JoinNetwork.class, network), data, FIRM));
             case "network-leave" ->
                 commands.submit(
-                        LeaveNetwork.class, network, resolveLabels(commands.form(LeaveNetwork.class, network), data, FIRM));
+                        LeaveNetwork.class,
+                        network,
+                        resolveLabels(commands.form(LeaveNetwork.class, network), data, FIRM));
             default -> {
                 ObjectNode told = resolveLabels(commands.form(RecordNetworkEvent.class, network), data, FIRMS);
                 commands.submit(RecordNetworkEvent.class, network, (ObjectNode) acts.withEvidence(

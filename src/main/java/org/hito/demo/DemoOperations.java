@@ -147,7 +147,8 @@ class DemoOperations {
             attempt.executeWithoutResult(
                     status -> commands.submit(DeliverService.class, initiative, delivery(initiative, it)));
         } catch (ServiceAlreadyGiven refusal) {
-            refusals.logRejection(refusal.type(), "POST", "/api/service-deliveries", refusal.detail(), List.of(), ORIGIN);
+            refusals.logRejection(
+                    refusal.type(), "POST", "/api/service-deliveries", refusal.detail(), List.of(), ORIGIN);
             return;
         }
         throw new IllegalStateException("Nothing refused the delivery of " + it.of());

@@ -110,7 +110,8 @@ class DemoProjects {
                 propose(projectStory, initiative);
                 return in(projectStory.every(), 1);
             }
-            UUID project = named(initiative, projectStory.proposal().path("name").asString());
+            UUID project =
+                    named(initiative, projectStory.proposal().path("name").asString());
             int decided = nextStep.step() - 1;
             Optional<TaskRow> open = open(initiative, project).findFirst();
             if (open.isEmpty()
@@ -131,7 +132,8 @@ class DemoProjects {
     }
 
     private void propose(ProjectStory projectStory, UUID initiative) {
-        ObjectNode told = texts.answers(PROPOSE, Map.of(PROPOSE, projectStory.proposal()), projectStory.words(), acts.today());
+        ObjectNode told =
+                texts.answers(PROPOSE, Map.of(PROPOSE, projectStory.proposal()), projectStory.words(), acts.today());
         if (told.has(GROUP)) {
             told.put(GROUP, groups.id(initiative, told.path(GROUP).asString()).toString());
         }

@@ -40,7 +40,9 @@ class DemoPublication {
 
     Storyline of(PublicationStory told) {
         List<Action> all = new ArrayList<>();
-        told.before().forEach(it -> all.add(new Action(it.by(), it.day(), () -> recordCommunication(told.initiative(), it))));
+        told.before()
+                .forEach(
+                        it -> all.add(new Action(it.by(), it.day(), () -> recordCommunication(told.initiative(), it))));
         all.add(new Action(told.by(), told.day(), () -> submit(told)));
         all.add(new Action(told.approvedBy(), told.day().plusDays(1), () -> approve(told)));
         return new DatedActions(acts, all);

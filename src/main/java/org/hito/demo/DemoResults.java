@@ -7,8 +7,8 @@ import java.util.stream.Collectors;
 import org.hito.command.Commands;
 import org.hito.command.Target;
 import org.hito.demo.DatedActions.Action;
-import org.hito.demo.DemoStory.StoryBallot;
 import org.hito.demo.DemoStory.ResultStep;
+import org.hito.demo.DemoStory.StoryBallot;
 import org.hito.results.change.ChangeBaseline;
 import org.hito.results.design.DesignEvaluation;
 import org.hito.results.importing.RecordLines;
@@ -68,7 +68,8 @@ class DemoResults {
         switch (it.what()) {
             case "register" -> actors.importFile();
             case "firms" ->
-                runner.run(RecordLines.class, Target.of(initiative), new RecordLines.RecordLinesRequest(text(it), null));
+                runner.run(
+                        RecordLines.class, Target.of(initiative), new RecordLines.RecordLinesRequest(text(it), null));
             case "indicator" -> commands.submit(DefineIndicator.class, initiative, it.data());
             case "design" -> commands.submit(DesignEvaluation.class, initiative, it.data());
             case "targets" -> commands.submit(AddTargets.class, named(initiative, it), it.data());

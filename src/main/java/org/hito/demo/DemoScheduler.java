@@ -1,6 +1,6 @@
 package org.hito.demo;
-import io.swagger.v3.oas.annotations.media.Schema;
 
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -110,7 +110,8 @@ class DemoScheduler {
             alone = it.alone();
             NextStep next = it.due().at().isAfter(now) ? null : advance(it);
             moved.put(it.name(), next);
-            progress.advance(next == null ? it.remainingSteps() : next.step() - it.due().step());
+            progress.advance(
+                    next == null ? it.remainingSteps() : next.step() - it.due().step());
             if (next != null) {
                 waiting.add(new QueuedStep(it.order(), it.name(), it.way(), next));
             }

@@ -108,7 +108,8 @@ class DemoSeeding implements ApplicationRunner {
         ways.put("session:", session.of(demoStory));
         ways.put("stock:", stock.of(demoStory.stock()));
         ways.put("projects:groups", groups.of(demoStory.groups()));
-        demoStory.projects()
+        demoStory
+                .projects()
                 .forEach(it -> ways.put("projects:" + it.proposal().path("name").asString(), projects.of(it)));
         ways.put("projects:publication", publication.of(demoStory.telling()));
         ways.put("session:advice", advice.of(demoStory.advice()));

@@ -15,9 +15,9 @@ import org.hito.council.body.Bodies;
 import org.hito.council.item.Item;
 import org.hito.council.round.AgendaItems;
 import org.hito.council.round.CastBallot;
+import org.hito.council.round.RecusalRequest;
 import org.hito.council.round.Recuse;
 import org.hito.council.round.RoundList;
-import org.hito.council.round.RecusalRequest;
 import org.hito.council.session.AgendaPoint;
 import org.hito.council.session.ApproveAgenda;
 import org.hito.council.session.AttendanceMode;
@@ -26,18 +26,17 @@ import org.hito.council.session.ConveneSession;
 import org.hito.council.session.CountPoint;
 import org.hito.council.session.NoticePeriod;
 import org.hito.council.session.OpenPoint;
-import org.hito.council.session.SessionTextRequest;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionList;
 import org.hito.council.session.SessionMode;
 import org.hito.council.session.SessionSeat;
+import org.hito.council.session.SessionTextRequest;
 import org.hito.council.session.ShowHands;
 import org.hito.council.session.TakeAttendance;
-import org.hito.demo.DemoStory.StoryBallot;
 import org.hito.demo.DemoStory.InitiativeStory;
 import org.hito.demo.DemoStory.Point;
 import org.hito.demo.DemoStory.SessionStory;
-import org.hito.identity.erasure.ErasablePeople.DueForErasure;
+import org.hito.demo.DemoStory.StoryBallot;
 import org.hito.platform.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Profile;
@@ -155,7 +154,8 @@ class DemoSession {
     private List<Item> agenda(DemoStory demoStory) {
         Map<String, String> names = demoStory.initiatives().stream()
                 .collect(Collectors.toMap(
-                        InitiativeStory::key, it -> it.registration().path("name").asString()));
+                        InitiativeStory::key,
+                        it -> it.registration().path("name").asString()));
         return demoStory.session().points().stream()
                 .map(it -> initiatives.named(Objects.requireNonNull(names.get(it.initiative()))))
                 .map(it -> items.waiting(bodies.council(), List.of(it)).get(0))
@@ -174,7 +174,8 @@ class DemoSession {
             handleAgendaItem(session, point, told.points().get(point.number() - 1), seats, now);
             now = now.plus(A_POINT);
         }
-        acts.run(SECRETARY, now, () -> runner.run(CloseSession.class, Target.of(session.id()), SessionTextRequest.NONE));
+        acts.run(
+                SECRETARY, now, () -> runner.run(CloseSession.class, Target.of(session.id()), SessionTextRequest.NONE));
         return now;
     }
 
@@ -199,7 +200,8 @@ class DemoSession {
      * Records arrivals and departures, then the votes: on the member's own device if the story says so, otherwise by show of
      * hands.
      */
-    private void handleAgendaItem(Session session, AgendaPoint at, Point point, List<SessionSeat> seats, Instant begin) {
+    private void handleAgendaItem(
+            Session session, AgendaPoint at, Point point, List<SessionSeat> seats, Instant begin) {
         UUID id = session.id();
         Map<UUID, AttendanceMode> moves = new HashMap<>();
         point.attendance().forEach((member, mode) -> moves.put(seat(seats, member), mode));

@@ -59,7 +59,12 @@ record DemoStory(
      * @param before the communications that preceded the publication
      */
     record PublicationStory(
-            String initiative, LocalDate day, String by, String approvedBy, ObjectNode data, List<CommunicationStory> before) {}
+            String initiative,
+            LocalDate day,
+            String by,
+            String approvedBy,
+            ObjectNode data,
+            List<CommunicationStory> before) {}
 
     /** @param data the answers to the form that records the communication, without the date */
     record CommunicationStory(LocalDate day, String by, ObjectNode data) {}
@@ -70,7 +75,8 @@ record DemoStory(
      * @param initiative the initiative's name
      * @param members usernames
      */
-    record WorkingGroupStory(String initiative, LocalDate day, String by, String theme, String purpose, List<String> members) {}
+    record WorkingGroupStory(
+            String initiative, LocalDate day, String by, String theme, String purpose, List<String> members) {}
 
     /**
      * A project.

@@ -61,7 +61,8 @@ class DemoTeamwork implements DemoFeature {
         List<Action> all = new ArrayList<>();
         sample.visits().forEach(it -> all.add(new Action(PROFESSIONAL, it.day(), () -> record(sample, it))));
         all.add(new Action("director", sample.assignedOn(), () -> todo.set(assign(sample))));
-        sample.comments().forEach(it -> all.add(new Action(it.by(), it.day(), () -> comment(Target.of(todo.get()), it))));
+        sample.comments()
+                .forEach(it -> all.add(new Action(it.by(), it.day(), () -> comment(Target.of(todo.get()), it))));
         return all;
     }
 

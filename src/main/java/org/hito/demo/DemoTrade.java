@@ -75,7 +75,8 @@ class DemoTrade implements DemoFeature {
     private <R> void submit(
             Class<? extends FormCommand<Initiative, R>> command, Sample sample, ObjectNode data, String firmField) {
         UUID initiative = initiatives.named(sample.initiative());
-        UUID firm = register.resolve(initiative, data.path(firmField).asString()).orElseThrow();
+        UUID firm =
+                register.resolve(initiative, data.path(firmField).asString()).orElseThrow();
         commands.submit(command, initiative, data.deepCopy().put(firmField, firm.toString()));
     }
 }

@@ -9,4 +9,3 @@ package org.hito.document;
 import org.hito.platform.Tables;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.modulith.ApplicationModule;
-

@@ -69,7 +69,9 @@ final class ChoiceCheck {
         }
         Set<String> ids = new LinkedHashSet<>();
         for (JsonNode item : sent) {
-            if (!item.isString() || FieldUnderCheck.blank(item) || item.stringValue().length() > LONGEST_ID) {
+            if (!item.isString()
+                    || FieldUnderCheck.blank(item)
+                    || item.stringValue().length() > LONGEST_ID) {
                 return asked.type();
             }
             ids.add(item.stringValue());

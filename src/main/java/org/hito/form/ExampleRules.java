@@ -32,9 +32,15 @@ final class ExampleRules {
         }
         FormField field = FieldReader.field(component, "", false);
         if (field.validation().pattern() != null && component.path("properties").has("example")) {
-            passes(field, component.path("properties").path("example"), FormDataValidator.Mode.COMPLETE, "example", refuse);
+            passes(
+                    field,
+                    component.path("properties").path("example"),
+                    FormDataValidator.Mode.COMPLETE,
+                    "example",
+                    refuse);
         }
-        field.defaultValue().ifPresent(value -> passes(field, value, FormDataValidator.Mode.DRAFT, "defaultValue", refuse));
+        field.defaultValue()
+                .ifPresent(value -> passes(field, value, FormDataValidator.Mode.DRAFT, "defaultValue", refuse));
     }
 
     private static void passes(

@@ -32,7 +32,8 @@ final class FieldVisibility {
             }
             return false;
         }
-        JsonNode seen = ValueCheck.of(field, value, FormDataValidator.Mode.DRAFT).seen();
+        JsonNode seen =
+                ValueCheck.of(field, value, FormDataValidator.Mode.DRAFT).seen();
         if (seen != null) {
             levelAnswers.see(field, seen);
         }

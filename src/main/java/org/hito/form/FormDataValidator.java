@@ -32,7 +32,8 @@ public final class FormDataValidator {
         FormDataValidator check = new FormDataValidator(mode);
         ObjectNode answers = AnswerMigration.renamed(schema.fields(), sent);
         ObjectNode data = check.object(schema.fields(), answers, initial, "").valid();
-        return new FormValidationResult(data, check.validationCollector.errors(), check.validationCollector.documents());
+        return new FormValidationResult(
+                data, check.validationCollector.errors(), check.validationCollector.documents());
     }
 
     /** Converts the answers to an earlier version of a form into initial data for this version. */
@@ -127,14 +128,16 @@ public final class FormDataValidator {
             validationCollector.reject(at, "type", group);
             return;
         }
-        ObjectNode inside = object(group.children(), FieldVisibility.orEmpty(sent), FieldVisibility.orEmpty(initial), at + ".")
+        ObjectNode inside = object(
+                        group.children(), FieldVisibility.orEmpty(sent), FieldVisibility.orEmpty(initial), at + ".")
                 .valid();
         if (!inside.isEmpty() || sent instanceof ObjectNode) {
             answers.put(group, inside);
         }
     }
 
-    private void list(FormField list, LevelAnswers answers, @Nullable JsonNode sent, @Nullable JsonNode initial, String at) {
+    private void list(
+            FormField list, LevelAnswers answers, @Nullable JsonNode sent, @Nullable JsonNode initial, String at) {
         if (sent != null && !sent.isNull() && !sent.isArray()) {
             validationCollector.reject(at, "type", list);
             return;

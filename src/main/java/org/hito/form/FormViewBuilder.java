@@ -26,7 +26,8 @@ final class FormViewBuilder {
     private List<ViewNode> object(List<FormField> fields, JsonNode data, String at) {
         Set<String> deciding = new HashSet<>();
         deciding(fields, deciding);
-        return level(fields, new Level(data, at, new FieldVisibility(withDefaults(fields, data), null), deciding), false);
+        return level(
+                fields, new Level(data, at, new FieldVisibility(withDefaults(fields, data), null), deciding), false);
     }
 
     private static void deciding(List<FormField> fields, Set<String> deciding) {

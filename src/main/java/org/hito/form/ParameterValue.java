@@ -28,8 +28,9 @@ final class ParameterValue {
         if (!shown) {
             return Optional.empty();
         }
-        List<String> entered =
-                sent.stream().filter(value -> !InvisibleCharacters.isBlank(value)).toList();
+        List<String> entered = sent.stream()
+                .filter(value -> !InvisibleCharacters.isBlank(value))
+                .toList();
         return Optional.of(
                 switch (field.type()) {
                     case CHECKBOX -> tick(entered);

@@ -29,7 +29,9 @@ final class ReadOnlyOverlay {
                     shown.set(field.key(), before);
                 }
             } else if (field.type() == FieldType.GROUP && (before instanceof ObjectNode || now instanceof ObjectNode)) {
-                shown.set(field.key(), of(field.children(), FieldVisibility.orEmpty(now), FieldVisibility.orEmpty(before)));
+                shown.set(
+                        field.key(),
+                        of(field.children(), FieldVisibility.orEmpty(now), FieldVisibility.orEmpty(before)));
             } else if (field.type() == FieldType.LIST && !field.rowRule().addRemove() && before instanceof ArrayNode) {
                 shown.set(field.key(), rows(field, now, before));
             }

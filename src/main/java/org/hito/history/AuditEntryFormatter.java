@@ -152,7 +152,9 @@ public class AuditEntryFormatter {
                         it.path(),
                         it.label(),
                         it.kind(),
-                        it.kind() == FormValue.Kind.CHOICE ? values.formatChoice(last(it.path()), it.text()) : it.text(),
+                        it.kind() == FormValue.Kind.CHOICE
+                                ? values.formatChoice(last(it.path()), it.text())
+                                : it.text(),
                         it.items(),
                         it.documents(),
                         it.columns(),

@@ -113,7 +113,9 @@ public class AuditLogBrowser {
         if (typed == null || typed.isBlank()) {
             return null;
         }
-        return people.findByUsername(typed.strip()).map(it -> Set.of(it.id())).orElseGet(() -> directory.findByTypedName(typed));
+        return people.findByUsername(typed.strip())
+                .map(it -> Set.of(it.id()))
+                .orElseGet(() -> directory.findByTypedName(typed));
     }
 
     public void requireAuditor() {

@@ -220,7 +220,9 @@ public class DifferenceFormatter {
                 ? Map.of()
                 : told.describe(List.copyOf(history.at(places).values())).stream()
                         .collect(Collectors.toMap(
-                                it -> new EntryRef(it.entry().stream(), it.entry().seq()), it -> it));
+                                it -> new EntryRef(
+                                        it.entry().stream(), it.entry().seq()),
+                                it -> it));
     }
 
     public static EntryRef place(Difference it) {

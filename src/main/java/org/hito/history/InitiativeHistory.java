@@ -123,15 +123,17 @@ public class InitiativeHistory {
     @Transactional(readOnly = true)
     public PageOf<DescribedEntry> page(UUID id, Filter filter, @Nullable String after, int limit) {
         Initiative initiative = access.visible(id);
-        return history.page(query(initiative, filter), after, limit).with(found -> describe(found, sight.on(initiative)));
+        return history.page(query(initiative, filter), after, limit)
+                .with(found -> describe(found, sight.on(initiative)));
     }
 
     /** @param seq as given in the URL; anything but a number is not found */
     @Transactional(readOnly = true)
     public DescribedEntry entry(UUID id, String seq) {
         Initiative initiative = access.visible(id);
-        HistoryEntry entry = asOfReader.one(HistoryEntry::at, () -> history.entry(AuditStream.initiative(id), number(seq))
-                .orElseThrow(() -> new NotFound("problem.entry-not-found")));
+        HistoryEntry entry =
+                asOfReader.one(HistoryEntry::at, () -> history.entry(AuditStream.initiative(id), number(seq))
+                        .orElseThrow(() -> new NotFound("problem.entry-not-found")));
         return describe(List.of(entry), sight.on(initiative)).get(0);
     }
 
@@ -219,7 +221,8 @@ public class InitiativeHistory {
         return entry.event().startsWith(TASK) && project != null ? UUID.fromString(project.toString()) : null;
     }
 
-    private List<DescribedEntry> describe(List<HistoryEntry> entries, Map<UUID, String> about, Predicate<HistoryEntry> open) {
+    private List<DescribedEntry> describe(
+            List<HistoryEntry> entries, Map<UUID, String> about, Predicate<HistoryEntry> open) {
         Function<HistoryEntry, PeopleNames.@Nullable Name> actors = entryAuthorNames.in(entries);
         Map<HistoryEntry, HistoryEntry> held = holders.in(entries);
         Map<UUID, String> named =

@@ -160,7 +160,8 @@ public class LiveDiagram {
 
     /** Returns the process tree, whose root is the lifecycle. */
     public ProcessNode root(Lifecycle lifecycle) {
-        List<ProcessNode> roots = processes.tree(lifecycle.process(), lifecycle.key().toString());
+        List<ProcessNode> roots =
+                processes.tree(lifecycle.process(), lifecycle.key().toString());
         if (roots.isEmpty()) {
             throw new NotFound("problem.diagram-not-found");
         }
@@ -273,7 +274,10 @@ public class LiveDiagram {
         if (node.finishedElements().contains(element)) {
             return "DONE";
         }
-        return node.definition().equals(lifecycle.process()) && lifecycle.elsewhere().contains(element) ? "BEFORE" : "OPEN";
+        return node.definition().equals(lifecycle.process())
+                        && lifecycle.elsewhere().contains(element)
+                ? "BEFORE"
+                : "OPEN";
     }
 
     private static Stream<ProcessNode> called(ProcessNode node, String element) {

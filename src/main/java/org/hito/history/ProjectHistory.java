@@ -46,7 +46,8 @@ public class ProjectHistory {
     }
 
     @Transactional(readOnly = true)
-    public PageOf<InitiativeHistory.DescribedEntry> page(UUID id, boolean newestFirst, @Nullable String after, int limit) {
+    public PageOf<InitiativeHistory.DescribedEntry> page(
+            UUID id, boolean newestFirst, @Nullable String after, int limit) {
         Project project = access.visible(id);
         if (!access.seesWork(project)) {
             throw new NotAllowed("problem.history-not-visible");

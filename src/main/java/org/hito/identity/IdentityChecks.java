@@ -40,7 +40,8 @@ public class IdentityChecks {
     public List<IdentityCheckSource.Offer> offers() {
         return session().stream()
                 .map(it -> Instant.ofEpochMilli(it.getCreationTime()))
-                .flatMap(signedInAt -> sources.stream().flatMap(it -> it.offers(currentUser.person(), signedInAt).stream()))
+                .flatMap(signedInAt ->
+                        sources.stream().flatMap(it -> it.offers(currentUser.person(), signedInAt).stream()))
                 .toList();
     }
 
@@ -56,7 +57,8 @@ public class IdentityChecks {
         session()
                 .orElseThrow()
                 .setAttribute(
-                        PASSED, new Passed(currentUser.person(), URI.create(page).getPath(), check, clock.instant()));
+                        PASSED,
+                        new Passed(currentUser.person(), URI.create(page).getPath(), check, clock.instant()));
     }
 
     public Optional<IdentityCheck> passedFor(String page) {

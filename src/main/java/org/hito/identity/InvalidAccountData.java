@@ -25,7 +25,8 @@ public class InvalidAccountData extends InvalidData {
 
     @Override
     public String detail() {
-        Optional<Error> rule = errors().stream().filter(InvalidAccountData::isByRule).findFirst();
+        Optional<Error> rule =
+                errors().stream().filter(InvalidAccountData::isByRule).findFirst();
         if (rule.isPresent()) {
             return "identity.refused.roles." + rule.get().code();
         }

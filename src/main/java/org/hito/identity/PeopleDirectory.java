@@ -15,10 +15,10 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.hito.platform.AsOfTime;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
-import org.hito.platform.AsOfTime;
 import org.hito.platform.SearchPatterns;
 import org.hito.platform.list.ListSource;
 import org.hito.platform.list.SortKey;
@@ -50,7 +50,8 @@ public class PeopleDirectory {
                     .formatted(SearchPatterns.plainSql(
                             "CASE WHEN p.service THEN p.username || ' ' ELSE '' END || p.display_name"));
 
-    private static final String SEARCHED = SearchPatterns.plainSql("concat_ws(' ', p.display_name, p.username, p.email)");
+    private static final String SEARCHED =
+            SearchPatterns.plainSql("concat_ws(' ', p.display_name, p.username, p.email)");
 
     private static final Pattern NO_WORD = Pattern.compile("[^\\p{L}\\p{N}]+");
 
@@ -131,7 +132,8 @@ public class PeopleDirectory {
     public record WithSeats(Listed person, List<SeatsOfPerson.HeldSeat> seats) {}
 
     /** Sessions and tokens are unknown for an as-of date. Past sign-ins are in the audit log. */
-    public record Detail(Listed person, List<SeatsOfPerson.HeldSeat> seats, int sessions, List<Tokens.TokenSummary> tokens) {}
+    public record Detail(
+            Listed person, List<SeatsOfPerson.HeldSeat> seats, int sessions, List<Tokens.TokenSummary> tokens) {}
 
     /** @param text part of a name, username or e-mail, or null */
     public PageOf<Listed> page(@Nullable String text, @Nullable Role role, @Nullable String after, int limit) {

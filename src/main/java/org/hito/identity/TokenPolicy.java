@@ -10,10 +10,10 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.platform.CommunityCalendar;
+import org.hito.platform.InvisibleCharacters;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.StateConflict;
-import org.hito.platform.InvisibleCharacters;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -153,6 +153,8 @@ public class TokenPolicy {
     }
 
     private static boolean isTopic(String text) {
-        return !InvisibleCharacters.isBlank(text) && text.length() <= MAX_TOPIC && !InvisibleCharacters.hasForbiddenInLine(text);
+        return !InvisibleCharacters.isBlank(text)
+                && text.length() <= MAX_TOPIC
+                && !InvisibleCharacters.hasForbiddenInLine(text);
     }
 }

@@ -5,10 +5,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Comparison;
+import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Summary;
-import org.hito.audit.record.AuditedRows;
 import org.hito.platform.AsOfTime;
 import org.springframework.stereotype.Component;
 

@@ -1,6 +1,6 @@
 package org.hito.identity;
-import io.swagger.v3.oas.annotations.media.Schema;
 
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.audit.AuditStream;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.hito.platform.ActingUser;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Cursor;
@@ -132,7 +132,8 @@ public class Tokens {
                 .param("topics", topics == null ? null : topics.toArray(String[]::new))
                 .param("areas", areas == null ? null : areas.toArray(String[]::new))
                 .update();
-        AuditEntry entry = entry(issuer.equals(terms.owner()) ? TokenRecords.MADE : TokenRecords.ISSUED, createdToken.id)
+        AuditEntry entry = entry(
+                        issuer.equals(terms.owner()) ? TokenRecords.MADE : TokenRecords.ISSUED, createdToken.id)
                 .with("owner", terms.owner().toString())
                 .with("tokenName", terms.name())
                 .with("tokenScope", terms.scope().name())

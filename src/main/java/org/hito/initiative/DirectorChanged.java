@@ -14,4 +14,9 @@ import org.jspecify.annotations.Nullable;
  * @param until the acting director's last day, or null
  */
 public record DirectorChanged(
-        UUID initiative, UUID director, UUID from, UUID to, @Nullable DirectorChangeKind kind, @Nullable LocalDate until) {}
+        UUID initiative,
+        UUID director,
+        UUID from,
+        UUID to,
+        @Nullable DirectorChangeKind kind,
+        @Nullable LocalDate until) {}

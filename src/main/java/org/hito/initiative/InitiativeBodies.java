@@ -3,12 +3,12 @@ package org.hito.initiative;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import org.hito.audit.AuditEntry;
 import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
-import org.hito.audit.AuditEntry;
+import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
-import org.hito.audit.record.AuditedRows;
 import org.springframework.stereotype.Component;
 
 /** Writes an initiative's deciding and advisory bodies to the audit log, and compares the stored values with it. */

@@ -67,7 +67,9 @@ public class InitiativeFrames {
                 initiative.late(dateFormatter.today()),
                 initiative.heldUntil(),
                 initiativeEndDates.of(initiative),
-                initiative.status().open() && initiative.hasOperated() && pendingClosures.closureInProgress(initiative.id()),
+                initiative.status().open()
+                        && initiative.hasOperated()
+                        && pendingClosures.closureInProgress(initiative.id()),
                 sight,
                 new InitiativeMenu(pages.obtain(), new SectionPage.Reader(initiative, sight, recused)));
     }

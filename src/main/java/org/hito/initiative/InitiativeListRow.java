@@ -18,19 +18,20 @@ import org.jspecify.annotations.Nullable;
  * A row of the initiative list as read from the database, with its sort key and without the directors' names. A row with an
  * invalid stored status is listed by name only and allows no action.
  */
-record InitiativeListRow(InitiativeList.Row row, String sortName, @Nullable UUID standIn, @Nullable LocalDate standInUntil) {
+record InitiativeListRow(
+        InitiativeList.Row row, String sortName, @Nullable UUID standIn, @Nullable LocalDate standInUntil) {
 
     static InitiativeListRow of(ResultSet row, LocalDate today) throws SQLException {
         String phase = row.getString("phase");
         List<Milestone> milestones = milestones(row);
         Phase running = StoredEnum.find(Phase.class, phase).orElse(null);
-        InitiativeStatus status = StoredEnum.find(InitiativeStatus.class, row.getString("status"))
-                .orElse(null);
+        InitiativeStatus status =
+                StoredEnum.find(InitiativeStatus.class, row.getString("status")).orElse(null);
         boolean spoiled = status == null
                 || phase != null && running == null
                 || Arrays.stream((String[]) row.getArray("statuses").getArray())
-                        .anyMatch(it ->
-                                StoredEnum.find(MilestoneStatus.class, it).isEmpty());
+                        .anyMatch(
+                                it -> StoredEnum.find(MilestoneStatus.class, it).isEmpty());
         if (status == null || spoiled) {
             status = InitiativeStatus.CLOSED;
             running = null;

@@ -79,9 +79,7 @@ class InitiativeReader {
                     Stream.of(Phase.values()).map(this::milestone).toList();
             Phase running = phase == null
                     ? null
-                    : StoredEnum.find(Phase.class, phase)
-                            .or(() -> first(known))
-                            .orElse(null);
+                    : StoredEnum.find(Phase.class, phase).or(() -> first(known)).orElse(null);
             return new Initiative(
                     id,
                     reference,

@@ -13,11 +13,11 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.hito.audit.AuditStream;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
-import org.hito.platform.NotFound;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.hito.platform.NameNormaliser;
+import org.hito.platform.NotFound;
 import org.hito.platform.RequestCache;
 import org.hito.platform.StateConflict;
 import org.hito.platform.StoredEnum;
@@ -63,7 +63,8 @@ public class Initiatives {
         return ids.isEmpty()
                 ? Map.of()
                 : repository.named(ids).stream()
-                        .collect(Collectors.toMap(InitiativeRepository.NameRow::id, InitiativeRepository.NameRow::name));
+                        .collect(
+                                Collectors.toMap(InitiativeRepository.NameRow::id, InitiativeRepository.NameRow::name));
     }
 
     /** The council that decides on each, by id; those that have none are left out. */
@@ -71,7 +72,8 @@ public class Initiatives {
         return ids.isEmpty()
                 ? Map.of()
                 : repository.bodies(ids).stream()
-                        .collect(Collectors.toMap(InitiativeRepository.BodyRow::id, InitiativeRepository.BodyRow::body));
+                        .collect(
+                                Collectors.toMap(InitiativeRepository.BodyRow::id, InitiativeRepository.BodyRow::body));
     }
 
     /** The day for which the milestone of a phase is planned. */
@@ -82,7 +84,8 @@ public class Initiatives {
     public InitiativeStatus status(UUID id) {
         return RequestCache.read(
                 new StatusOf(id),
-                () -> parseStatus(id, repository.status(id).orElseThrow(() -> new NotFound("problem.initiative-not-found"))));
+                () -> parseStatus(
+                        id, repository.status(id).orElseThrow(() -> new NotFound("problem.initiative-not-found"))));
     }
 
     private record StatusOf(UUID id) {}
@@ -152,7 +155,8 @@ public class Initiatives {
      * @param launched the day of its official launch, or null if it is not launched yet
      */
     @Transactional(propagation = Propagation.MANDATORY)
-    public Initiative importExisting(Registration data, List<Instant> passed, @Nullable LocalDate launched, UUID director) {
+    public Initiative importExisting(
+            Registration data, List<Instant> passed, @Nullable LocalDate launched, UUID director) {
         return begin(data, director, passed, launched);
     }
 

@@ -74,7 +74,10 @@ class AccountMails implements AccountMail {
         if (language != null) {
             notificationPreferences.setLanguage(to, language);
         }
-        Locale chosen = notificationPreferences.of(List.of(to)).getOrDefault(to, NotificationPreference.NONE).language();
+        Locale chosen = notificationPreferences
+                .of(List.of(to))
+                .getOrDefault(to, NotificationPreference.NONE)
+                .language();
         Instant now = clock.instant();
         NotificationContent notificationContent = new NotificationContent(Set.of(), words, facts, path, null);
         mails.add(

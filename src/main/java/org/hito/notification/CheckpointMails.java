@@ -65,7 +65,8 @@ class CheckpointMails {
                 NotificationPreference.SPANISH.getLanguage(),
                 mailRenderer.toAddress(
                         NotificationPreference.SPANISH,
-                        new NotificationContent(Set.of(), "notification.checkpoint", facts, "/audit/verification", null)),
+                        new NotificationContent(
+                                Set.of(), "notification.checkpoint", facts, "/audit/verification", null)),
                 clock.instant());
     }
 }

@@ -29,7 +29,8 @@ class ConditionNotification implements NotificationKind {
     private final Initiatives initiatives;
     private final DateFormatter dateFormatter;
 
-    ConditionNotification(Outbox outbox, RecipientResolver recipientResolver, Initiatives initiatives, DateFormatter dateFormatter) {
+    ConditionNotification(
+            Outbox outbox, RecipientResolver recipientResolver, Initiatives initiatives, DateFormatter dateFormatter) {
         this.outbox = outbox;
         this.recipientResolver = recipientResolver;
         this.initiatives = initiatives;
@@ -74,7 +75,9 @@ class ConditionNotification implements NotificationKind {
         Optional<UUID> initiative =
                 Optional.ofNullable(outboxEvent.facts().get("initiative")).map(UUID::fromString);
         Set<UUID> concerned = new HashSet<>();
-        Optional.ofNullable(outboxEvent.facts().get("owner")).map(UUID::fromString).ifPresent(concerned::add);
+        Optional.ofNullable(outboxEvent.facts().get("owner"))
+                .map(UUID::fromString)
+                .ifPresent(concerned::add);
         Optional.ofNullable(outboxEvent.facts().get("body"))
                 .map(it -> recipientResolver.of(List.of("chair@" + it)))
                 .ifPresent(concerned::addAll);

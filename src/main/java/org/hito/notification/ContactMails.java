@@ -24,7 +24,12 @@ class ContactMails implements ContactMail {
     private final Clock clock;
     private final boolean somewhere;
 
-    ContactMails(MailTable mails, MailRenderer mailRenderer, ConsentLinks consents, Clock clock, ObjectProvider<MailTransport> door) {
+    ContactMails(
+            MailTable mails,
+            MailRenderer mailRenderer,
+            ConsentLinks consents,
+            Clock clock,
+            ObjectProvider<MailTransport> door) {
         this.mails = mails;
         this.mailRenderer = mailRenderer;
         this.consents = consents;
@@ -49,7 +54,8 @@ class ContactMails implements ContactMail {
                 UUID.randomUUID(),
                 to.id(),
                 NotificationPreference.SPANISH.getLanguage(),
-                mailRenderer.toContact(to.person().name(), NotificationPreference.SPANISH, notificationContent, consents.of(to)),
+                mailRenderer.toContact(
+                        to.person().name(), NotificationPreference.SPANISH, notificationContent, consents.of(to)),
                 now);
     }
 

@@ -68,7 +68,12 @@ class DailyDigests {
         });
     }
 
-    private void write(UUID person, Optional<Addressee> reader, NotificationPreference notificationPreference, List<OutboxEvent> occasions, Instant now) {
+    private void write(
+            UUID person,
+            Optional<Addressee> reader,
+            NotificationPreference notificationPreference,
+            List<OutboxEvent> occasions,
+            Instant now) {
         Locale language = notificationPreference.language();
         Map<UUID, NotificationContent> news = new LinkedHashMap<>();
         occasions.stream()
@@ -78,7 +83,8 @@ class DailyDigests {
                         .ifPresent(told -> news.put(it.id(), told)));
         UUID mail = UUID.randomUUID();
         if (!news.isEmpty()) {
-            MailRenderer.RenderedMail renderedMail = mailRenderer.daily(reader.orElseThrow(), language, List.copyOf(news.values()));
+            MailRenderer.RenderedMail renderedMail =
+                    mailRenderer.daily(reader.orElseThrow(), language, List.copyOf(news.values()));
             mails.add(mail, person, Mail.DAILY, language.getLanguage(), renderedMail, now, now);
         }
         occasions.forEach(it -> {

@@ -17,8 +17,8 @@ import org.hito.identity.Role;
 import org.hito.initiative.Team;
 import org.hito.platform.ActingUser;
 import org.hito.platform.CurrentUser;
-import org.hito.workflow.task.TaskOperations;
 import org.hito.workflow.task.TaskOpened;
+import org.hito.workflow.task.TaskOperations;
 import org.hito.workflow.task.TaskRow;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.annotation.Profile;
@@ -92,8 +92,8 @@ class DemoMails {
 
     private void write(PersonView director) {
         List<OutboxEvent> occasions = sampleEvents(director);
-        transaction.executeWithoutResult(
-                status -> occasions.forEach(it -> outbox.add(UUID.randomUUID(), List.of(new Outbox.PendingEvent(it, null)))));
+        transaction.executeWithoutResult(status ->
+                occasions.forEach(it -> outbox.add(UUID.randomUUID(), List.of(new Outbox.PendingEvent(it, null)))));
         outboxProcessor.processAll();
         mailDispatcher.sendDue();
     }
@@ -142,6 +142,7 @@ class DemoMails {
                 row.initiative(),
                 null,
                 List.of("director@" + row.initiative()));
-        return new OutboxEvent(UUID.randomUUID(), task.name(), row.id(), TaskNotification.facts(event), null, row.created());
+        return new OutboxEvent(
+                UUID.randomUUID(), task.name(), row.id(), TaskNotification.facts(event), null, row.created());
     }
 }

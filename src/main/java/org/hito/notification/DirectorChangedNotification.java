@@ -30,7 +30,11 @@ class DirectorChangedNotification implements NotificationKind {
     private final CurrentUser currentUser;
 
     DirectorChangedNotification(
-            Outbox outbox, Initiatives initiatives, People people, DateFormatter dateFormatter, CurrentUser currentUser) {
+            Outbox outbox,
+            Initiatives initiatives,
+            People people,
+            DateFormatter dateFormatter,
+            CurrentUser currentUser) {
         this.outbox = outbox;
         this.initiatives = initiatives;
         this.people = people;
@@ -78,7 +82,8 @@ class DirectorChangedNotification implements NotificationKind {
         String path = what.equals(DirectorChangeKind.SUCCESSOR.name())
                 ? "/initiatives"
                 : "/initiatives/" + initiative + "/direction";
-        return Optional.of(NotificationContent.of(Set.copyOf(List.of(from, directing, to)), "notification.direction-" + what, path)
+        return Optional.of(NotificationContent.of(
+                        Set.copyOf(List.of(from, directing, to)), "notification.direction-" + what, path)
                 .with("from", name(from))
                 .with("to", name(to))
                 .with(

@@ -2,9 +2,9 @@ package org.hito.notification;
 
 import java.time.Clock;
 import java.time.Instant;
-import org.hito.identity.erasure.RetentionHolds;
 import org.hito.identity.erasure.CleanupLog;
 import org.hito.identity.erasure.MailRetention;
+import org.hito.identity.erasure.RetentionHolds;
 import org.hito.identity.erasure.StorageCategory;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;

@@ -86,7 +86,8 @@ class MailDispatcher {
             String reason = failure.detail();
             Effect effect = failure.reason().effect();
             boolean away = effect == Effect.ALL_WAIT;
-            boolean forGood = effect == Effect.REFUSE || (effect == Effect.RETRY && MailBackoff.expired(mail.at(), now()));
+            boolean forGood =
+                    effect == Effect.REFUSE || (effect == Effect.RETRY && MailBackoff.expired(mail.at(), now()));
             mails.failed(
                     mail.id(),
                     forGood ? Mail.State.REFUSED : Mail.State.WAITING,
@@ -100,7 +101,9 @@ class MailDispatcher {
     /** Every mail links to its files, so one that cannot be produced does not hold the mail back. */
     private List<Attachment> attachments(Mail mail) {
         try {
-            return mail.person() == null ? List.of() : notificationKinds.attachments(notifications.ofMail(mail.id()), mail.person());
+            return mail.person() == null
+                    ? List.of()
+                    : notificationKinds.attachments(notifications.ofMail(mail.id()), mail.person());
         } catch (RuntimeException e) {
             LOG.error("Mail {} is sent without its attachments: {}", mail.id(), MailErrorText.cause(e));
             return List.of();

@@ -53,7 +53,12 @@ class MailRenderer {
 
     /** One notification within a mail, as the template shows it. */
     record Part(
-            String title, String lead, List<Fact> facts, String action, String link, NotificationContent.@Nullable Agenda agenda) {}
+            String title,
+            String lead,
+            List<Fact> facts,
+            String action,
+            String link,
+            NotificationContent.@Nullable Agenda agenda) {}
 
     record Fact(String label, String value) {}
 
@@ -247,7 +252,9 @@ class MailRenderer {
                 facts,
                 messageFormatter.format(notificationContent.words() + ".action", notificationContent.facts()),
                 settings.publicUrl() + notificationContent.path(),
-                agenda == null ? null : new NotificationContent.Agenda(agenda.points(), settings.publicUrl() + agenda.pack()));
+                agenda == null
+                        ? null
+                        : new NotificationContent.Agenda(agenda.points(), settings.publicUrl() + agenda.pack()));
     }
 
     private String text(String key, Object... args) {

@@ -7,9 +7,9 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.council.minutes.EndedCommentPeriods;
 import org.hito.council.minutes.DraftReaders;
 import org.hito.council.minutes.DraftShared;
+import org.hito.council.minutes.EndedCommentPeriods;
 import org.hito.council.minutes.Minutes;
 import org.hito.council.minutes.MinutesApproved;
 import org.hito.council.minutes.MinutesDrafted;
@@ -34,7 +34,12 @@ class MinutesNotification implements NotificationKind {
     private final EndedCommentPeriods over;
     private final DateFormatter dateFormatter;
 
-    MinutesNotification(Outbox outbox, MinutesList minutes, DraftReaders readers, EndedCommentPeriods over, DateFormatter dateFormatter) {
+    MinutesNotification(
+            Outbox outbox,
+            MinutesList minutes,
+            DraftReaders readers,
+            EndedCommentPeriods over,
+            DateFormatter dateFormatter) {
         this.outbox = outbox;
         this.minutes = minutes;
         this.readers = readers;
@@ -94,7 +99,8 @@ class MinutesNotification implements NotificationKind {
 
     private NotificationContent shared(Minutes minutes, String until) {
         MinutesText text = minutes.in(LocaleContextHolder.getLocale().getLanguage());
-        return NotificationContent.of(readers.of(minutes), "notification.minutes-comment", "/minutes/" + minutes.id() + "/draft")
+        return NotificationContent.of(
+                        readers.of(minutes), "notification.minutes-comment", "/minutes/" + minutes.id() + "/draft")
                 .with("title", text.title())
                 .with("body", text.body())
                 .with(UNTIL, dateFormatter.day(LocalDate.parse(until)));

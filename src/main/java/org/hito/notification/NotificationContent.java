@@ -29,7 +29,8 @@ public record NotificationContent(
     /** @param pack the path of the meeting pack */
     record Agenda(List<String> points, String pack) {}
 
-    NotificationContent(Set<UUID> readers, String words, Map<String, String> facts, String path, @Nullable CalendarEntry calendar) {
+    NotificationContent(
+            Set<UUID> readers, String words, Map<String, String> facts, String path, @Nullable CalendarEntry calendar) {
         this(readers, words, facts, path, calendar, null);
     }
 

@@ -27,7 +27,8 @@ public class NotificationPreferences {
     private final People people;
     private final CurrentUser currentUser;
 
-    NotificationPreferences(JdbcClient jdbc, NotificationKinds notificationKinds, People people, CurrentUser currentUser) {
+    NotificationPreferences(
+            JdbcClient jdbc, NotificationKinds notificationKinds, People people, CurrentUser currentUser) {
         this.jdbc = jdbc;
         this.notificationKinds = notificationKinds;
         this.people = people;
@@ -51,7 +52,8 @@ public class NotificationPreferences {
     }
 
     private NotificationChoices load(UUID person) {
-        NotificationPreference notificationPreference = of(List.of(person)).getOrDefault(person, NotificationPreference.NONE);
+        NotificationPreference notificationPreference =
+                of(List.of(person)).getOrDefault(person, NotificationPreference.NONE);
         Addressee addressee = people.addressees(List.of(person)).get(person);
         return new NotificationChoices(
                 addressee == null ? null : addressee.email(),

@@ -59,7 +59,8 @@ public class Outbox {
     /** Like {@link #put}, but the person who caused the event is notified too. */
     void putForEveryone(NotificationKind kind, String subject, Map<String, String> facts) {
         if (somewhere && ready) {
-            take(new PendingEvent(new OutboxEvent(UUID.randomUUID(), kind.name(), subject, facts, null, clock.instant()), null));
+            take(new PendingEvent(
+                    new OutboxEvent(UUID.randomUUID(), kind.name(), subject, facts, null, clock.instant()), null));
         }
     }
 

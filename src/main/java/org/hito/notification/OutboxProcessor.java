@@ -100,16 +100,17 @@ class OutboxProcessor {
         Map<OutboxEvent, NotificationContent> spanish = new HashMap<>();
         Set<UUID> concerned = new TreeSet<>();
         for (OutboxEvent outboxEvent : occasions) {
-            MailRenderer.withLocale(NotificationPreference.SPANISH, () -> notificationKinds.content(outboxEvent)).ifPresent(notificationContent -> {
-                spanish.put(outboxEvent, notificationContent);
-                notificationContent.readers().stream()
-                        .filter(reader -> !reader.equals(outboxEvent.actor()))
-                        .forEach(reader -> {
-                            concerned.add(reader);
-                            wanted.computeIfAbsent(reader, it -> new ArrayList<>())
-                                    .add(outboxEvent);
-                        });
-            });
+            MailRenderer.withLocale(NotificationPreference.SPANISH, () -> notificationKinds.content(outboxEvent))
+                    .ifPresent(notificationContent -> {
+                        spanish.put(outboxEvent, notificationContent);
+                        notificationContent.readers().stream()
+                                .filter(reader -> !reader.equals(outboxEvent.actor()))
+                                .forEach(reader -> {
+                                    concerned.add(reader);
+                                    wanted.computeIfAbsent(reader, it -> new ArrayList<>())
+                                            .add(outboxEvent);
+                                });
+                    });
         }
         Map<UUID, Addressee> addressees = people.addressees(concerned);
         Map<UUID, NotificationPreference> chosen = notificationPreferences.of(concerned);
@@ -125,7 +126,11 @@ class OutboxProcessor {
 
     /** @param spanish the Spanish content, which was already built to find the recipients */
     private void notifyRecipients(
-            Addressee reader, NotificationPreference notificationPreference, List<OutboxEvent> occasions, Map<OutboxEvent, NotificationContent> spanish, Instant now) {
+            Addressee reader,
+            NotificationPreference notificationPreference,
+            List<OutboxEvent> occasions,
+            Map<OutboxEvent, NotificationContent> spanish,
+            Instant now) {
         List<OutboxEvent> atOnce = new ArrayList<>();
         UUID mail = UUID.randomUUID();
         for (OutboxEvent outboxEvent : occasions) {
@@ -154,7 +159,8 @@ class OutboxProcessor {
     }
 
     /** Builds the content again only if the recipient has another language. Empty if the event is no longer relevant. */
-    private Optional<NotificationContent> inLanguage(Locale language, OutboxEvent outboxEvent, Map<OutboxEvent, NotificationContent> spanish) {
+    private Optional<NotificationContent> inLanguage(
+            Locale language, OutboxEvent outboxEvent, Map<OutboxEvent, NotificationContent> spanish) {
         return language.equals(NotificationPreference.SPANISH)
                 ? Optional.ofNullable(spanish.get(outboxEvent))
                 : MailRenderer.withLocale(language, () -> notificationKinds.content(outboxEvent));

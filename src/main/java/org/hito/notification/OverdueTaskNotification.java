@@ -103,13 +103,18 @@ class OverdueTaskNotification implements NotificationKind {
 
     private void put(Late late, Recipient recipient) {
         outbox.put(
-                this, late.id(), Map.of(TOLD, recipient.name()), name() + " " + late.id() + " " + late.due() + " " + recipient);
+                this,
+                late.id(),
+                Map.of(TOLD, recipient.name()),
+                name() + " " + late.id() + " " + late.due() + " " + recipient);
     }
 
     @Override
     public Optional<NotificationContent> news(OutboxEvent outboxEvent) {
         return tasks.find(outboxEvent.subject(), clock.instant())
-                .map(late -> (Recipient.valueOf(outboxEvent.fact(TOLD)) == Recipient.HOLDER ? reminder(late) : escalation(late))
+                .map(late -> (Recipient.valueOf(outboxEvent.fact(TOLD)) == Recipient.HOLDER
+                                ? reminder(late)
+                                : escalation(late))
                         .with("task", tasks.name(late))
                         .with("about", tasks.about(late))
                         .with("due", dateFormatter.day(late.due())));

@@ -54,8 +54,9 @@ class ReminderNotification implements NotificationKind {
         if (outboxEvent.fact("to").isEmpty() || (task != null && !reminders.isOpen(task))) {
             return Optional.empty();
         }
-        Set<UUID> readers =
-                Stream.of(outboxEvent.fact("to").split(",")).map(UUID::fromString).collect(Collectors.toSet());
+        Set<UUID> readers = Stream.of(outboxEvent.fact("to").split(","))
+                .map(UUID::fromString)
+                .collect(Collectors.toSet());
         return Optional.of(NotificationContent.of(readers, "notification.reminder", outboxEvent.fact("path"))
                 .with("about", reminders.subject(UUID.fromString(outboxEvent.fact("initiative")), task))
                 .with("reminder", reminders.text(outboxEvent.fact("definition"), outboxEvent.fact("element"))));

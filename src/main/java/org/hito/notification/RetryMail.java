@@ -2,9 +2,9 @@ package org.hito.notification;
 
 import java.time.Clock;
 import java.util.UUID;
-import org.hito.audit.AuditStream;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.SubjectLoader;
@@ -61,7 +61,8 @@ class RetryMail implements ButtonCommand<UUID, MailQueue.QueuedMail>, SubjectLoa
             throw StateConflict.harmless("problem.mail-sent");
         }
         mails.retry(id, clock.instant());
-        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "notification.retried").with("mail", id.toString()));
+        auditLog.record(
+                AuditEntry.of(AuditStream.SYSTEM, "notification.retried").with("mail", id.toString()));
         return queue.line(mails.find(id).orElse(mail));
     }
 }

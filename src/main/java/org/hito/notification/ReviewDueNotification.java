@@ -77,7 +77,8 @@ class ReviewDueNotification implements NotificationKind {
         List<String> keys = initiative
                 .map(it -> List.of("chair@" + body, TeamRole.DIRECTOR.modelName() + "@" + it))
                 .orElse(List.of("chair@" + body));
-        return Optional.of(NotificationContent.of(recipientResolver.of(keys), "notification.review-due", "/decisions/" + outboxEvent.subject())
+        return Optional.of(NotificationContent.of(
+                        recipientResolver.of(keys), "notification.review-due", "/decisions/" + outboxEvent.subject())
                 .with("title", titles.say(outboxEvent.fact("title")))
                 .with("due", dateFormatter.day(LocalDate.parse(outboxEvent.fact("due"))))
                 .with("grounds", outboxEvent.fact("grounds"))

@@ -52,8 +52,9 @@ class RoundOpenedNotification implements NotificationKind {
     /** The subject is the round, followed by a person if the mail is only for someone who took over a vote. */
     @Override
     public Optional<NotificationContent> news(OutboxEvent outboxEvent) {
-        List<UUID> subject =
-                Stream.of(outboxEvent.subject().split("/")).map(UUID::fromString).toList();
+        List<UUID> subject = Stream.of(outboxEvent.subject().split("/"))
+                .map(UUID::fromString)
+                .toList();
         return rounds.find(UUID.fromString(outboxEvent.fact("item")), subject.get(0))
                 .filter(it -> it.open() && !it.call().inSession())
                 .map(round -> {

@@ -9,10 +9,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.audit.MessageHold;
-import org.hito.audit.AuditLog;
-import org.hito.audit.AuditEntry;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
@@ -119,7 +119,8 @@ public class SendTestMail implements InputCommand<None, SendTestMail.TestMailReq
         Mail mail = mail(administrator, address);
         try {
             door.send(mail, new Addressee(mail.id(), address, address), List.of());
-            return new TestMailResult(true, null, messageFormatter.format("notification.test.sent", Map.of("to", address)), null);
+            return new TestMailResult(
+                    true, null, messageFormatter.format("notification.test.sent", Map.of("to", address)), null);
         } catch (SendFailed failure) {
             return failed(failure.reason(), failure.detail());
         }
@@ -127,7 +128,10 @@ public class SendTestMail implements InputCommand<None, SendTestMail.TestMailReq
 
     private TestMailResult failed(FailureReason reason, @Nullable String detail) {
         return new TestMailResult(
-                false, reason.name(), messageFormatter.format("notification.failure." + reason.name(), Map.of()), detail);
+                false,
+                reason.name(),
+                messageFormatter.format("notification.failure." + reason.name(), Map.of()),
+                detail);
     }
 
     private Mail mail(PersonView administrator, String address) {

@@ -139,7 +139,8 @@ class SessionConvenedNotification implements NotificationKind {
         return Optional.of(
                 cancelled
                         ? notificationContent
-                        : notificationContent.with(new NotificationContent.Agenda(titles(session), SessionCalendar.path(session) + "/pack.pdf")));
+                        : notificationContent.with(new NotificationContent.Agenda(
+                                titles(session), SessionCalendar.path(session) + "/pack.pdf")));
     }
 
     private static String text(boolean cancelled, Set<String> facts) {

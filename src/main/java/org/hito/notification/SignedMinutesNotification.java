@@ -94,8 +94,8 @@ class SignedMinutesNotification implements NotificationKind {
         MinutesText text = minutes.in(LocaleContextHolder.getLocale().getLanguage());
         return initiative(outboxEvent)
                 .map(it -> extract(minutes, it))
-                .orElseGet(
-                        () -> NotificationContent.of(recipients(minutes), "notification.minutes-signed", "/minutes/" + minutes.id()))
+                .orElseGet(() -> NotificationContent.of(
+                        recipients(minutes), "notification.minutes-signed", "/minutes/" + minutes.id()))
                 .with("title", text.title())
                 .with("body", text.body());
     }
@@ -104,7 +104,8 @@ class SignedMinutesNotification implements NotificationKind {
     private NotificationContent extract(Minutes minutes, UUID initiative) {
         Set<UUID> team = new HashSet<>(extracts.recipients(minutes, initiative));
         team.removeAll(recipients(minutes));
-        return NotificationContent.of(team, "notification.minutes-extract", "/minutes/" + minutes.id() + "/extracts/" + initiative)
+        return NotificationContent.of(
+                        team, "notification.minutes-extract", "/minutes/" + minutes.id() + "/extracts/" + initiative)
                 .with(INITIATIVE, initiatives.get(initiative).name());
     }
 

@@ -10,9 +10,9 @@ import java.util.UUID;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
 import org.hito.workflow.engine.Models;
+import org.hito.workflow.task.TaskCaptions;
 import org.hito.workflow.task.TaskHandedOver;
 import org.hito.workflow.task.TaskOpened;
-import org.hito.workflow.task.TaskCaptions;
 import org.hito.workflow.task.TasksOfProcess;
 import org.springframework.context.event.EventListener;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -102,7 +102,8 @@ class TaskNotification implements NotificationKind {
     }
 
     private NotificationContent told(OutboxEvent outboxEvent) {
-        Set<UUID> wanted = recipientResolver.of(List.of(outboxEvent.fact("audience").split(" ")));
+        Set<UUID> wanted =
+                recipientResolver.of(List.of(outboxEvent.fact("audience").split(" ")));
         String words = wanted.size() == 1 ? "notification.task.yours" : "notification.task.shared";
         String initiative = outboxEvent.facts().get("initiative");
         return NotificationContent.of(wanted, words, "/tasks/" + outboxEvent.subject())

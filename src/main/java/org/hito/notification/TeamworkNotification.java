@@ -57,9 +57,10 @@ class TeamworkNotification implements NotificationKind {
                 .map(UUID::fromString)
                 .filter(it -> team.has(initiative, it))
                 .collect(Collectors.toSet());
-        return Optional.of(NotificationContent.of(readers, "notification." + outboxEvent.fact("event"), outboxEvent.fact("path"))
-                .with("sender", outboxEvent.fact("sender"))
-                .with("title", outboxEvent.fact("title"))
-                .with("initiative", initiatives.get(initiative).name()));
+        return Optional.of(
+                NotificationContent.of(readers, "notification." + outboxEvent.fact("event"), outboxEvent.fact("path"))
+                        .with("sender", outboxEvent.fact("sender"))
+                        .with("title", outboxEvent.fact("title"))
+                        .with("initiative", initiatives.get(initiative).name()));
     }
 }

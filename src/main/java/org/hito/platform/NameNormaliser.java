@@ -15,7 +15,10 @@ public final class NameNormaliser {
 
     /** Returns the name in lower case, with single spaces between words. */
     public static String of(String name) {
-        return BETWEEN_WORDS.matcher(SearchPatterns.plainFullText(name)).replaceAll(" ").strip();
+        return BETWEEN_WORDS
+                .matcher(SearchPatterns.plainFullText(name))
+                .replaceAll(" ")
+                .strip();
     }
 
     /** Also removes the legal form, which does not distinguish firms. */

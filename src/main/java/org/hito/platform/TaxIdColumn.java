@@ -76,7 +76,9 @@ public record TaxIdColumn(int ambiguous, int matching, int evident, String examp
      * @return empty for a text that is no tax id; not {@link TaxId.Typed#hasValidCheckDigit} if the check digit does not fit
      */
     public static Optional<TaxId.Typed> read(String text, boolean included) {
-        return split(text).filter(it -> included || (tooLong(it) && it.hasValidCheckDigit())).or(() -> TaxId.read(text));
+        return split(text)
+                .filter(it -> included || (tooLong(it) && it.hasValidCheckDigit()))
+                .or(() -> TaxId.read(text));
     }
 
     private static Optional<TaxId.Typed> split(String text) {

@@ -6,8 +6,8 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
 import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordType;
 import org.hito.initiative.RecordAccess;
@@ -32,7 +32,8 @@ public final class RecordStore<T extends Record> {
 
     /** The services that all stores share. */
     @Component
-    record Services(JdbcClient jdbc, RowStore rows, RecordAccess access, AsOfReader past, AuditLog trail, CurrentUser actor) {}
+    record Services(
+            JdbcClient jdbc, RowStore rows, RecordAccess access, AsOfReader past, AuditLog trail, CurrentUser actor) {}
 
     private final RecordType<T> type;
     private final Rows<T> mapper;

@@ -9,10 +9,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.audit.Checkpoints.Signer;
 import org.hito.audit.AuditLogVerifier.Flaw;
 import org.hito.audit.AuditLogVerifier.Problem;
 import org.hito.audit.AuditLogVerifier.Verdict;
+import org.hito.audit.Checkpoints.Signer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -207,7 +207,9 @@ class AppendedByOwnerTest {
         assertThat(auditLog.alarms()).extracting(AuditLogAlarm::flaw).containsExactly(Flaw.CHECKPOINTS_LOST);
         auditLog.append(stream, "forged");
         auditLog.checkpoint();
-        assertThat(auditLog.alarms()).extracting(AuditLogAlarm::flaw).containsExactly(Flaw.CHECKPOINTS_LOST, Flaw.NOT_SIGNED);
+        assertThat(auditLog.alarms())
+                .extracting(AuditLogAlarm::flaw)
+                .containsExactly(Flaw.CHECKPOINTS_LOST, Flaw.NOT_SIGNED);
     }
 
     /** A row is enough to pretend that one was lost; that takes nobody's eyes off the rest. */
@@ -217,7 +219,9 @@ class AppendedByOwnerTest {
         auditLog.asOwner(
                 "INSERT INTO audit_checkpoint SELECT public_key, number + 50, hash, at FROM audit_checkpoint ORDER BY number DESC LIMIT 1");
         auditLog.checkpoint();
-        assertThat(auditLog.alarms()).extracting(AuditLogAlarm::flaw).containsExactly(Flaw.CHECKPOINTS_LOST, Flaw.NOT_SIGNED);
+        assertThat(auditLog.alarms())
+                .extracting(AuditLogAlarm::flaw)
+                .containsExactly(Flaw.CHECKPOINTS_LOST, Flaw.NOT_SIGNED);
     }
 
     private void later() {

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import javax.sql.DataSource;
-import org.hito.audit.commit.Commit;
 import org.hito.audit.commit.CachedSigningKey;
+import org.hito.audit.commit.Commit;
 import org.hito.platform.ActingUser;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.MovableClock;
@@ -81,7 +81,8 @@ final class TamperableAuditLog implements AutoCloseable {
     private void open() {
         JdbcTemplate jdbc = new JdbcTemplate(application);
         heads = new StreamHeadLog(data);
-        auditLog = new ChainedAuditLog(new CurrentUser(), clock, new ChainWriter(jdbc, new CachedSigningKey(data)), heads);
+        auditLog =
+                new ChainedAuditLog(new CurrentUser(), clock, new ChainWriter(jdbc, new CachedSigningKey(data)), heads);
         checkpoints = new Checkpoints(data, heads, jdbc, transaction(), json, clock);
     }
 
@@ -123,7 +124,8 @@ final class TamperableAuditLog implements AutoCloseable {
     /** One entry in each, at once. */
     void record(List<AuditStream> streams) {
         transaction()
-                .executeWithoutResult(status -> streams.forEach(it -> auditLog.record(AuditEntry.of(it, "test.at-once"))));
+                .executeWithoutResult(
+                        status -> streams.forEach(it -> auditLog.record(AuditEntry.of(it, "test.at-once"))));
     }
 
     void record(AuditEntry entry) {

@@ -118,7 +118,8 @@ class CouncilOfSevenInBrowserIT {
             String title = one("SELECT title FROM council_item WHERE id = ?::uuid", String.class, items.get(i));
             assertThat(MinutesPdfText.tight(words))
                     .containsSubsequence(
-                            MinutesPdfText.tight("Punto %d. %s".formatted(i + 1, title)), MinutesPdfText.tight(outcomes.get(i)));
+                            MinutesPdfText.tight("Punto %d. %s".formatted(i + 1, title)),
+                            MinutesPdfText.tight(outcomes.get(i)));
         }
     }
 

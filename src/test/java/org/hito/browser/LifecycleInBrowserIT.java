@@ -198,7 +198,8 @@ class LifecycleInBrowserIT {
                     person,
                     () -> castBallot.execute(
                             round,
-                            new CastBallot.BallotContent(Vote.APPROVE_WITH_CONDITIONS, "Con estas condiciones", conditions)));
+                            new CastBallot.BallotContent(
+                                    Vote.APPROVE_WITH_CONDITIONS, "Con estas condiciones", conditions)));
         }
     }
 

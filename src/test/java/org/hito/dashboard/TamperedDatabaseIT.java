@@ -24,15 +24,15 @@ import javax.sql.DataSource;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.text.PDFTextStripper;
 import org.hito.assurance.proof.UnpackedProof;
-import org.hito.audit.SecondInstance;
+import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLogAlarm;
+import org.hito.audit.AuditLogVerifier;
+import org.hito.audit.AuditLogVerifier.Verdict;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Checkpoints;
 import org.hito.audit.Difference;
 import org.hito.audit.RecordCheck;
-import org.hito.audit.AuditLogAlarm;
-import org.hito.audit.AuditEntry;
-import org.hito.audit.AuditLogVerifier;
-import org.hito.audit.AuditLogVerifier.Verdict;
+import org.hito.audit.SecondInstance;
 import org.hito.audit.record.PastRecordCheck;
 import org.hito.audit.record.SearchIndexCheck;
 import org.hito.platform.Cursor;
@@ -427,8 +427,8 @@ class TamperedDatabaseIT {
             checkpoints.make();
         }
         assertThat(checkpoints.alarms())
-                .extracting(
-                        AuditLogAlarm::stream, it -> "" + it.seq(), it -> it.flaw().name())
+                .extracting(AuditLogAlarm::stream, it -> "" + it.seq(), it -> it.flaw()
+                        .name())
                 .contains(tuple(stream, seq, "NOT_SIGNED"));
         assertThat(page("auditor", "/audit/verification"))
                 .contains("No lo escribió Hito", "Instancias que escriben en el historial");

@@ -235,7 +235,8 @@ class FieldsTemplateTest {
 
         ObjectNode sent = HtmlFormDecoder.decode(schema, Browser.submit(html), TestForms.json(INITIAL));
 
-        assertThat(TestForms.errors(FormDataValidator.check(schema, sent, TestForms.json(INITIAL), FormDataValidator.Mode.DRAFT)))
+        assertThat(TestForms.errors(
+                        FormDataValidator.check(schema, sent, TestForms.json(INITIAL), FormDataValidator.Mode.DRAFT)))
                 .isEmpty();
         assertThat(FormDataValidator.check(schema, sent, TestForms.json(INITIAL), FormDataValidator.Mode.DRAFT)
                         .data())

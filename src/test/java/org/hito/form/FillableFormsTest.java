@@ -60,7 +60,8 @@ class FillableFormsTest {
         FormSchema schema = schema(file);
         ObjectNode data = filler.level(schema.fields());
 
-        FormValidationResult outcome = FormDataValidator.check(schema, data, NODES.objectNode(), FormDataValidator.Mode.COMPLETE);
+        FormValidationResult outcome =
+                FormDataValidator.check(schema, data, NODES.objectNode(), FormDataValidator.Mode.COMPLETE);
 
         assertThat(outcome.errors()).isEmpty();
     }

@@ -43,7 +43,8 @@ class FormsOfTheProductTest {
 
         ObjectNode answers = SchemaOnlyClient.answer(schema.json().path("components"));
 
-        assertThat(FormDataValidator.check(schema, answers, none, FormDataValidator.Mode.COMPLETE).errors())
+        assertThat(FormDataValidator.check(schema, answers, none, FormDataValidator.Mode.COMPLETE)
+                        .errors())
                 .isEmpty();
     }
 

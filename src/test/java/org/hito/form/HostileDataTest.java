@@ -57,7 +57,8 @@ class HostileDataTest {
         }
         sent.put("y".repeat(100_000), 1);
 
-        List<FieldError> errors = FormDataValidator.check(schema, sent, NODES.objectNode(), FormDataValidator.Mode.DRAFT)
+        List<FieldError> errors = FormDataValidator.check(
+                        schema, sent, NODES.objectNode(), FormDataValidator.Mode.DRAFT)
                 .errors();
 
         assertThat(errors).hasSize(1000).allMatch(error -> error.field().length() <= 200);

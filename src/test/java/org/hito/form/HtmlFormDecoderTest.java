@@ -139,8 +139,10 @@ class HtmlFormDecoderTest {
                 "{'type':'number','key':'round','label':'R','readonly':true}",
                 "{'type':'textfield','key':'why','label':'W','conditional':{'hide':'=round = 1'}}");
 
-        assertThat(HtmlFormDecoder.decode(form, sent("why=x"), json("{'round':1}"))).isEmpty();
-        assertThat(HtmlFormDecoder.decode(form, sent("why=x"), json("{'round':2}"))).hasSize(1);
+        assertThat(HtmlFormDecoder.decode(form, sent("why=x"), json("{'round':1}")))
+                .isEmpty();
+        assertThat(HtmlFormDecoder.decode(form, sent("why=x"), json("{'round':2}")))
+                .hasSize(1);
     }
 
     @Test

@@ -54,11 +54,13 @@ class NumberAndDateAnswersTest {
     void numbersNoJsonTextCanHoldAreRefusedToo() {
         for (double value : new double[] {Double.NaN, Double.POSITIVE_INFINITY, Double.NEGATIVE_INFINITY}) {
             ObjectNode sent = TestForms.JSON.createObjectNode().put("a", value);
-            assertThat(errors(FormDataValidator.check(money, sent, TestForms.JSON.createObjectNode(), FormDataValidator.Mode.COMPLETE)))
+            assertThat(errors(FormDataValidator.check(
+                            money, sent, TestForms.JSON.createObjectNode(), FormDataValidator.Mode.COMPLETE)))
                     .containsExactly("a type");
         }
         ObjectNode huge = TestForms.JSON.createObjectNode().put("a", new BigDecimal("1e999999999"));
-        assertThat(errors(FormDataValidator.check(money, huge, TestForms.JSON.createObjectNode(), FormDataValidator.Mode.DRAFT)))
+        assertThat(errors(FormDataValidator.check(
+                        money, huge, TestForms.JSON.createObjectNode(), FormDataValidator.Mode.DRAFT)))
                 .containsExactly("a type");
     }
 

@@ -164,7 +164,8 @@ class TypedAnswersTest {
     }
 
     private static ObjectNode kept(FormSchema schema, ObjectNode sent) {
-        return FormDataValidator.check(schema, sent, json("{}"), FormDataValidator.Mode.COMPLETE).data();
+        return FormDataValidator.check(schema, sent, json("{}"), FormDataValidator.Mode.COMPLETE)
+                .data();
     }
 
     private static String refused(FormSchema schema, ObjectNode sent) {

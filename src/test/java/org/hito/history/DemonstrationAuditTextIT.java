@@ -29,8 +29,8 @@ import org.hito.audit.HistoryQuery;
 import org.hito.audit.record.EntryLinks;
 import org.hito.council.item.ItemTitles;
 import org.hito.form.FormValue;
-import org.hito.history.InitiativeHistory.Filter;
 import org.hito.history.InitiativeHistory.DescribedEntry;
+import org.hito.history.InitiativeHistory.Filter;
 import org.hito.platform.ActingUser;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.PageLimit;
@@ -41,9 +41,9 @@ import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.DemoTest;
 import org.hito.testing.Depth;
+import org.hito.workflow.task.TaskCaptions;
 import org.hito.workflow.task.TaskOperations;
 import org.hito.workflow.task.TaskRow;
-import org.hito.workflow.task.TaskCaptions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -442,13 +442,14 @@ class DemonstrationAuditTextIT {
                 .collect(Collectors.groupingBy(it -> it.entry().event(), TreeMap::new, Collectors.toList()));
         List<List<DescribedEntry>> all = List.copyOf(events.values());
         int first = language.equals("es") ? 0 : 2;
-        List<String> lost = currentUser.as(ActingUser.person(as.view("auditor").id()), () -> IntStream.range(0, all.size())
-                .filter(at -> at % Depth.of(24, 4) == first)
-                .mapToObj(all::get)
-                .map(it -> Collections.min(it, Comparator.comparing(one -> Sha256.hex(one.sentence())))
-                        .sentence())
-                .filter(it -> !isFound(it))
-                .toList());
+        List<String> lost =
+                currentUser.as(ActingUser.person(as.view("auditor").id()), () -> IntStream.range(0, all.size())
+                        .filter(at -> at % Depth.of(24, 4) == first)
+                        .mapToObj(all::get)
+                        .map(it -> Collections.min(it, Comparator.comparing(one -> Sha256.hex(one.sentence())))
+                                .sentence())
+                        .filter(it -> !isFound(it))
+                        .toList());
 
         assertThat(events).hasSizeGreaterThan(100);
         assertThat(lost).isEmpty();

@@ -276,7 +276,8 @@ class HistoryByRoleTest {
                         HistoryQuery.all(AuditStream.initiative(asked.initiative())), after, PageLimit.MAX))
                 .filter(it -> it.event().startsWith("council.recusal-"))
                 .toList();
-        assertThat(told.describe(recorded)).hasSize(2).allMatch(it -> it.sentence().contains(name));
+        assertThat(told.describe(recorded)).hasSize(2).allMatch(it -> it.sentence()
+                .contains(name));
         List<HistoryEntry> earlier = recorded.stream()
                 .map(it -> {
                     Map<String, Object> data = new HashMap<>(it.data());

@@ -149,7 +149,8 @@ class PersonRecordsTest {
 
         community.run(
                 admin,
-                () -> runner.run(ErasePerson.class, Target.of(person), new ErasePerson.Reason(ErasureReason.REQUEST.name())));
+                () -> runner.run(
+                        ErasePerson.class, Target.of(person), new ErasePerson.Reason(ErasureReason.REQUEST.name())));
 
         assertThat(entriesWith(former)).isEmpty();
         assertThat(entriesWith(current)).isEmpty();
@@ -183,7 +184,9 @@ class PersonRecordsTest {
                 .forEach(it -> community.run(
                         admin,
                         () -> runner.run(
-                                ErasePerson.class, Target.of(it), new ErasePerson.Reason(ErasureReason.REQUEST.name()))));
+                                ErasePerson.class,
+                                Target.of(it),
+                                new ErasePerson.Reason(ErasureReason.REQUEST.name()))));
         assertThat(people).isNotEmpty().allSatisfy(it -> assertThat(differences(it))
                 .isEmpty());
         assertThat(roles(people.get(0))).isEmpty();
@@ -210,7 +213,8 @@ class PersonRecordsTest {
         change(person, new Change(null, null, null, null, firm));
         community.run(
                 admin,
-                () -> runner.run(ErasePerson.class, Target.of(person), new ErasePerson.Reason(ErasureReason.REQUEST.name())));
+                () -> runner.run(
+                        ErasePerson.class, Target.of(person), new ErasePerson.Reason(ErasureReason.REQUEST.name())));
         assertThat(differences(person)).isEmpty();
         assertThat(jdbc.sql(
                                 "SELECT event FROM audit_entry JOIN audit_value v USING (stream, seq) WHERE position(? IN v.data) > 0")

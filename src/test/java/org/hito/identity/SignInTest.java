@@ -124,7 +124,8 @@ class SignInTest {
         clock.moveTo(clock.instant());
         IntStream.range(0, 60).forEach(i -> assertThat(signIn.byPassword("name" + i, "123", "10.0.4.1"))
                 .isEmpty());
-        assertThatExceptionOfType(TooManyRequests.class).isThrownBy(() -> signIn.byPassword("name61", "123", "10.0.4.1"));
+        assertThatExceptionOfType(TooManyRequests.class)
+                .isThrownBy(() -> signIn.byPassword("name61", "123", "10.0.4.1"));
     }
 
     @Test

@@ -110,7 +110,9 @@ class DeadlinesTest extends ProjectJourney {
     /** The demonstration has no open deliverable in a running project, so this test opens all of them and rolls back. */
     @Test
     void onlyDeliverablesOfProjectsInExecutionAreDue(
-            @Autowired Deadlines deadlines, @Autowired CurrentUser currentUser, @Autowired TransactionTemplate transaction) {
+            @Autowired Deadlines deadlines,
+            @Autowired CurrentUser currentUser,
+            @Autowired TransactionTemplate transaction) {
         List<LocalDate> day = List.of(days.today().plusYears(100));
         ActingUser auditor = ActingUser.person(as.view("auditor").id());
         ActingUser member = ActingUser.person(as.view("council1").id());

@@ -14,9 +14,9 @@ import org.hito.project.gate.ReassignGates;
 import org.hito.project.proposal.ProposalFlashMessage;
 import org.hito.project.register.Project;
 import org.hito.project.register.Projects;
-import org.hito.workflow.task.PendingActionCollector;
-import org.hito.workflow.task.PendingAction;
 import org.hito.workflow.task.NextStepFinder;
+import org.hito.workflow.task.PendingAction;
+import org.hito.workflow.task.PendingActionCollector;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -217,7 +217,8 @@ class GatesByTwoTest extends ProjectJourney {
         String project = propose(Map.of());
 
         assertThat(tasks("chair", project)).hasSize(1);
-        List<PendingAction> told = currentUser.as(ActingUser.person(as.view("admin").id()), pendingActionCollector::mine);
+        List<PendingAction> told =
+                currentUser.as(ActingUser.person(as.view("admin").id()), pendingActionCollector::mine);
         assertThat(told)
                 .contains(new PendingAction("project.gate-decider.UNKNOWN", Map.of("person", "nadie"), "/community"));
     }

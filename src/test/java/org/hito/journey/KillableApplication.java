@@ -14,8 +14,8 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
 import org.hito.HitoApplication;
-import org.hito.testing.ChildJvm;
 import org.hito.testing.CachedDemonstration;
+import org.hito.testing.ChildJvm;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.FileSystemUtils;
 

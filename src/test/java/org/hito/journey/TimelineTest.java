@@ -282,7 +282,8 @@ class TimelineTest extends ProjectJourney {
     }
 
     private String day(JsonNode waits, String field) {
-        return dateFormatter.day(OffsetDateTime.parse(waits.path(field).asString()).toInstant());
+        return dateFormatter.day(
+                OffsetDateTime.parse(waits.path(field).asString()).toInstant());
     }
 
     private List<String> expected(String reference) {

@@ -30,8 +30,8 @@ class DemonstrationMailTest {
 
     @Test
     void withoutAServerMailsAreOnlyShown() {
-        application.run(
-                context -> assertThat(context).hasSingleBean(MailTransport.class).hasSingleBean(DemoMailTransport.class));
+        application.run(context ->
+                assertThat(context).hasSingleBean(MailTransport.class).hasSingleBean(DemoMailTransport.class));
     }
 
     @Test

@@ -85,7 +85,8 @@ class DirectorChangeNotificationTest {
         creation.as(
                 stage.director(),
                 () -> creation.inTransaction(() -> {
-                    direction.nameActingDirector(stage.initiative(), standIn, LocalDate.of(2190, 3, 12), "Una licencia");
+                    direction.nameActingDirector(
+                            stage.initiative(), standIn, LocalDate.of(2190, 3, 12), "Una licencia");
                     return true;
                 }));
         rounds.run();
@@ -96,7 +97,8 @@ class DirectorChangeNotificationTest {
                     if (kind == DirectorChangeKind.SUCCESSOR) {
                         direction.nameSuccessor(stage.initiative(), next, "Una renuncia");
                     } else {
-                        direction.nameActingDirector(stage.initiative(), next, LocalDate.of(2190, 4, 12), "Otra licencia");
+                        direction.nameActingDirector(
+                                stage.initiative(), next, LocalDate.of(2190, 4, 12), "Otra licencia");
                     }
                     return true;
                 }));

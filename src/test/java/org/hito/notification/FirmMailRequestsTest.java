@@ -17,8 +17,8 @@ import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.firms.question.OutcomeQuestionScheduler;
 import org.hito.firms.reminder.PaymentReminderScheduler;
 import org.hito.firms.service.ServiceLine;
-import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.ActorKind;
+import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;
@@ -419,8 +419,8 @@ class FirmMailRequestsTest {
 
     private String firm() {
         String name = "Telares " + UUID.randomUUID();
-        transaction.executeWithoutResult(
-                status -> register.register(stage.initiative(), List.of(OrganisationFacts.named(name, ActorKind.FIRM))));
+        transaction.executeWithoutResult(status ->
+                register.register(stage.initiative(), List.of(OrganisationFacts.named(name, ActorKind.FIRM))));
         return register.resolve(stage.initiative(), name).orElseThrow().toString();
     }
 

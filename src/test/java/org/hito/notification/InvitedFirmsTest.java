@@ -12,8 +12,8 @@ import java.util.Locale;
 import java.util.UUID;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
-import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.ActorKind;
+import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.platform.CommunityCalendar;
 import org.hito.testing.Answer;
@@ -64,8 +64,8 @@ class InvitedFirmsTest {
     void begin() {
         stage = creation.registered();
         String name = "Telares " + UUID.randomUUID();
-        transaction.executeWithoutResult(
-                status -> register.register(stage.initiative(), List.of(OrganisationFacts.named(name, ActorKind.FIRM))));
+        transaction.executeWithoutResult(status ->
+                register.register(stage.initiative(), List.of(OrganisationFacts.named(name, ActorKind.FIRM))));
         firm = register.resolve(stage.initiative(), name).orElseThrow().toString();
         door.gone.clear();
     }

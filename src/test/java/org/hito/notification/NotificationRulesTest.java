@@ -24,8 +24,8 @@ import org.hito.council.session.CancelSession;
 import org.hito.council.session.ConveneSession;
 import org.hito.council.session.MoveSession;
 import org.hito.council.session.MoveSessionRequest;
-import org.hito.council.session.SessionTextRequest;
 import org.hito.council.session.SessionMode;
+import org.hito.council.session.SessionTextRequest;
 import org.hito.initiative.Phase;
 import org.hito.notification.NotificationScene.Before;
 import org.hito.notification.NotificationScene.Council;
@@ -297,7 +297,9 @@ class NotificationRulesTest {
         scene.run(
                 council.members().get(0),
                 () -> runner.run(
-                        MoveSession.class, Target.of(session), new MoveSessionRequest(null, null, "Sala 9", null, null, null)));
+                        MoveSession.class,
+                        Target.of(session),
+                        new MoveSessionRequest(null, null, "Sala 9", null, null, null)));
         rounds.run();
 
         assertThat(door.to(member)).hasSize(2).last().satisfies(mail -> {

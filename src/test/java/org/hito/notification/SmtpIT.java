@@ -34,20 +34,20 @@ import org.hito.audit.CheckpointMade;
 import org.hito.command.Commands;
 import org.hito.command.Target;
 import org.hito.council.minutes.ApproveMinutes;
+import org.hito.council.minutes.DraftWrittenVoteMinutes;
 import org.hito.council.minutes.MinutesList;
 import org.hito.council.minutes.MinutesPdf;
 import org.hito.council.minutes.MinutesPdfText;
 import org.hito.council.minutes.MinutesSignatureRequest;
-import org.hito.council.minutes.WrittenVoteMinutesRequest;
 import org.hito.council.minutes.SignMinutes;
-import org.hito.council.minutes.DraftWrittenVoteMinutes;
+import org.hito.council.minutes.WrittenVoteMinutesRequest;
 import org.hito.council.session.AttendanceMode;
 import org.hito.council.session.CloseSession;
 import org.hito.council.session.ConveneSession;
-import org.hito.council.session.SessionTextRequest;
 import org.hito.council.session.SessionMode;
 import org.hito.council.session.SessionOfTask;
 import org.hito.council.session.SessionSeat;
+import org.hito.council.session.SessionTextRequest;
 import org.hito.council.session.TakeAttendance;
 import org.hito.notification.NotificationScene.Before;
 import org.hito.notification.NotificationScene.Council;
@@ -556,7 +556,10 @@ class SmtpIT {
                 person);
         scene.run(
                 person,
-                () -> runner.run(SignMinutes.class, Target.of(minutes), new MinutesSignatureRequest(password, "Conforme", null)));
+                () -> runner.run(
+                        SignMinutes.class,
+                        Target.of(minutes),
+                        new MinutesSignatureRequest(password, "Conforme", null)));
     }
 
     private static MimeBodyPart attachment(GreenMail smtp, UUID person) throws Exception {

@@ -14,8 +14,7 @@ class MessageBundlesTest {
         thread.setContextClassLoader(ClassLoader.getPlatformClassLoader());
         String message;
         try {
-            message = MessageBundles.of("i18n/workflow")
-                    .getMessage("model-check.file-name", null, Locale.ENGLISH);
+            message = MessageBundles.of("i18n/workflow").getMessage("model-check.file-name", null, Locale.ENGLISH);
         } finally {
             thread.setContextClassLoader(original);
         }

@@ -72,7 +72,8 @@ class SearchPatternsTest {
         List<String> plan = new TransactionTemplate(transactions).execute(status -> {
             jdbc.execute("SET LOCAL enable_seqscan = off");
             return jdbc.queryForList(
-                    "EXPLAIN SELECT * FROM " + table + " WHERE " + SearchPatterns.plainSql(column) + " LIKE '%energia%'",
+                    "EXPLAIN SELECT * FROM " + table + " WHERE " + SearchPatterns.plainSql(column)
+                            + " LIKE '%energia%'",
                     String.class);
         });
 

@@ -22,13 +22,15 @@ class TaxIdTest {
     @Test
     void every_other_check_digit_is_wrong() {
         for (int digit = 0; digit <= 9; digit++) {
-            assertThat(TaxId.read("890904996-" + digit).orElseThrow().hasValidCheckDigit()).isEqualTo(digit == 1);
+            assertThat(TaxId.read("890904996-" + digit).orElseThrow().hasValidCheckDigit())
+                    .isEqualTo(digit == 1);
         }
     }
 
     @Test
     void two_digits_changed_for_each_other_are_found() {
-        assertThat(TaxId.read("890.940.996-1").orElseThrow().hasValidCheckDigit()).isFalse();
+        assertThat(TaxId.read("890.940.996-1").orElseThrow().hasValidCheckDigit())
+                .isFalse();
     }
 
     @ParameterizedTest

@@ -22,18 +22,18 @@ import org.hito.council.body.RuleVersion;
 import org.hito.council.body.Seat;
 import org.hito.council.body.Sector;
 import org.hito.council.body.VacateSeat;
-import org.hito.council.condition.ProposeConditionMotion;
 import org.hito.council.condition.ConditionList;
 import org.hito.council.condition.ExtendCondition;
+import org.hito.council.condition.ProposeConditionMotion;
 import org.hito.council.round.AdjournRound;
 import org.hito.council.round.CloseRound;
+import org.hito.council.round.RecusalRequest;
+import org.hito.council.round.RecusalRulingRequest;
 import org.hito.council.round.Recuse;
 import org.hito.council.round.ReopenDecision;
 import org.hito.council.round.ResumeRound;
 import org.hito.council.round.RoundList;
 import org.hito.council.round.RuleOnRecusal;
-import org.hito.council.round.RecusalRequest;
-import org.hito.council.round.RecusalRulingRequest;
 import org.hito.council.rule.CouncilRule;
 import org.hito.platform.CurrentUser;
 import org.jspecify.annotations.Nullable;
@@ -106,7 +106,8 @@ public class CouncilCommands {
     }
 
     public void adjourn(UUID round, String grounds, @Nullable LocalDate until) {
-        commands.run(AdjournRound.class, Target.of(round), ReasonAndDateRequest.of(grounds, Objects.toString(until, null)));
+        commands.run(
+                AdjournRound.class, Target.of(round), ReasonAndDateRequest.of(grounds, Objects.toString(until, null)));
     }
 
     public void resume(UUID round) {
@@ -154,7 +155,10 @@ public class CouncilCommands {
 
     /** Returns the id of the new item. */
     public UUID askBody(UUID condition, @Nullable LocalDate until, String grounds) {
-        commands.run(ProposeConditionMotion.class, Target.of(condition), ReasonAndDateRequest.of(grounds, Objects.toString(until, null)));
+        commands.run(
+                ProposeConditionMotion.class,
+                Target.of(condition),
+                ReasonAndDateRequest.of(grounds, Objects.toString(until, null)));
         return Objects.requireNonNull(conditions.ofTask(condition).motion());
     }
 

@@ -1,7 +1,7 @@
 package org.hito.testing;
 
-import org.hito.audit.MessageHold;
 import org.hito.audit.AuditLog;
+import org.hito.audit.MessageHold;
 import org.springframework.context.ApplicationContext;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -22,8 +22,8 @@ public final class RestoredCopy implements AutoCloseable {
 
     /** Writes what the restore command writes, or what another instance writes when it goes live. */
     public void record(boolean live) {
-        context.getBean(TransactionTemplate.class)
-                .executeWithoutResult(status -> context.getBean(AuditLog.class).record(MessageHold.entry(live, "root")));
+        context.getBean(TransactionTemplate.class).executeWithoutResult(status -> context.getBean(AuditLog.class)
+                .record(MessageHold.entry(live, "root")));
     }
 
     private void restartAfter(boolean live) {

@@ -22,7 +22,8 @@ class BackupPendingActions implements PendingActions {
 
     @Override
     public List<PendingAction> mine() {
-        return people.current().has(Role.ADMINISTRATOR) && backups.currentStatus().late()
+        return people.current().has(Role.ADMINISTRATOR)
+                        && backups.currentStatus().late()
                 ? List.of(new PendingAction("upkeep.backup.awaited", Map.of(), "/incidents"))
                 : List.of();
     }

@@ -50,7 +50,8 @@ class DataExportWriter {
     private final TransactionTemplate snapshot;
     private final JsonMapper json;
 
-    DataExportWriter(ExportedTables exportedTables, DataSource data, PlatformTransactionManager transactions, JsonMapper json) {
+    DataExportWriter(
+            ExportedTables exportedTables, DataSource data, PlatformTransactionManager transactions, JsonMapper json) {
         this.exportedTables = exportedTables;
         this.json = json;
         rows = new JdbcTemplate(data);

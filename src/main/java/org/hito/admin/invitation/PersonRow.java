@@ -30,7 +30,9 @@ record PersonRow(MappedSheet sheet, Sheet.Line line) {
             return withMissingWords(full, surnames);
         }
         // An address book may show "Quiroga, Inés" or "Dr. Inés Quiroga" as the full name.
-        return full.length() > parts.length() && NameNormaliser.of(full).startsWith(NameNormaliser.of(given)) ? full : parts;
+        return full.length() > parts.length() && NameNormaliser.of(full).startsWith(NameNormaliser.of(given))
+                ? full
+                : parts;
     }
 
     /** The entries of all address columns from the left. Those without an at sign, such as Exchange's internal ones, come last. */

@@ -1,7 +1,7 @@
 package org.hito.admin.invitation;
-import io.swagger.v3.oas.annotations.media.Schema;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -41,7 +41,8 @@ public class SendInvitationList
 
     /** @param batch the id with which the import of the whole list is annulled */
     @Schema(name = "InvitedOfList")
-    public record InvitedListEntry(String displayName, PersonInvitations.IssuedInvitation sent, @JsonProperty("import") UUID batch) {}
+    public record InvitedListEntry(
+            String displayName, PersonInvitations.IssuedInvitation sent, @JsonProperty("import") UUID batch) {}
 
     private final PeopleImporter lists;
     private final UploadStore uploads;

@@ -65,7 +65,9 @@ public class ErasePerson implements InputCommand<PersonView, ErasePerson.Reason,
     @Override
     public Permission precondition(PersonView person) {
         return person.human()
-                .unless(people.current().id().equals(person.id()), () -> new StateConflict("problem.erasure-of-oneself"))
+                .unless(
+                        people.current().id().equals(person.id()),
+                        () -> new StateConflict("problem.erasure-of-oneself"))
                 .unless(
                         seats.stream().anyMatch(it -> !it.seatsOf(person.id()).isEmpty()),
                         () -> new StateConflict("problem.erasure-in-office"));

@@ -1,13 +1,13 @@
 package org.hito.admin.retention;
-import io.swagger.v3.oas.annotations.media.Schema;
 
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.hito.identity.People;
 import org.hito.platform.NotFound;
-import org.hito.workflow.task.TaskOperations;
 import org.hito.workflow.task.TaskNames;
+import org.hito.workflow.task.TaskOperations;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

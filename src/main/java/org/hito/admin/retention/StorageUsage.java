@@ -1,6 +1,6 @@
 package org.hito.admin.retention;
-import io.swagger.v3.oas.annotations.media.Schema;
 
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
@@ -32,7 +32,8 @@ public class StorageUsage {
     private final StepHistoryCompactor steps;
     private final People people;
 
-    StorageUsage(JdbcClient jdbc, CleanupLog cleanupLog, MailRetention mails, StepHistoryCompactor steps, People people) {
+    StorageUsage(
+            JdbcClient jdbc, CleanupLog cleanupLog, MailRetention mails, StepHistoryCompactor steps, People people) {
         this.jdbc = jdbc;
         this.cleanupLog = cleanupLog;
         this.mails = mails;

@@ -75,7 +75,9 @@ public class SetupWarnings implements PendingActions {
         }
         return current().stream()
                 .map(it -> new SetupWarning(
-                        it.kind(), messageFormatter.format(it.key(), it.args()), messageFormatter.format(it.key() + ".fix", it.args())))
+                        it.kind(),
+                        messageFormatter.format(it.key(), it.args()),
+                        messageFormatter.format(it.key() + ".fix", it.args())))
                 .toList();
     }
 

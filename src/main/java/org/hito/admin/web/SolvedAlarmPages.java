@@ -25,7 +25,8 @@ class SolvedAlarmPages {
     String all(Model model) {
         model.addAttribute(
                 "alarms",
-                Stream.concat(alarms.unresolved().stream(), alarms.all().stream()).toList());
+                Stream.concat(alarms.unresolved().stream(), alarms.all().stream())
+                        .toList());
         model.addAttribute("records", alarms.ofRecords());
         return "admin/solved-alarms";
     }

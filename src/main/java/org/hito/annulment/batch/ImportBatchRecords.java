@@ -3,10 +3,10 @@ package org.hito.annulment.batch;
 import java.util.List;
 import org.hito.annulment.Annulments;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
-import org.hito.audit.record.AuditedRows;
 import org.springframework.stereotype.Component;
 
 /** Declares confirmed imports. */

@@ -53,7 +53,8 @@ public class ImportBatches {
     @Transactional(propagation = Propagation.MANDATORY)
     public ImportBatch open(String kind, @Nullable UUID initiative, String fileName) {
         String name = fileName.length() > MAX_FILE_NAME ? fileName.substring(0, MAX_FILE_NAME) + "…" : fileName;
-        ImportBatch batch = new ImportBatch(UUID.randomUUID(), kind, initiative, name, currentUser.person(), clock.instant());
+        ImportBatch batch =
+                new ImportBatch(UUID.randomUUID(), kind, initiative, name, currentUser.person(), clock.instant());
         jdbc.sql("INSERT INTO import_batch (id, kind, initiative, file_name, person, at) VALUES (?, ?, ?, ?, ?, ?)")
                 .params(batch.id(), kind)
                 .param(initiative)

@@ -8,8 +8,8 @@ import org.hito.annulment.Annullable;
 import org.hito.annulment.AnyRecord;
 import org.hito.annulment.AnyRecords;
 import org.hito.audit.record.PagePath;
-import org.hito.platform.Ids;
 import org.hito.platform.AsOfTime;
+import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

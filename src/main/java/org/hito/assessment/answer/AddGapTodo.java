@@ -103,7 +103,9 @@ public class AddGapTodo
         AssessmentItem.GapTodo existing =
                 gaps.todosByItem(it.initiative.id(), it.questionnaire.id()).get(it.item.id());
         return addTodo.permission(it.initiative)
-                .unless(existing != null && !existing.done(), () -> StateConflict.harmless("problem.assessment-todo-exists"));
+                .unless(
+                        existing != null && !existing.done(),
+                        () -> StateConflict.harmless("problem.assessment-todo-exists"));
     }
 
     @Override

@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.hito.audit.AuditStream;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.identity.People;
@@ -179,7 +179,8 @@ public class Questionnaires implements SubjectLoader<QuestionnaireSummary> {
             if (content.length > limit) {
                 throw new TooLarge("problem.questionnaire-too-large", MAX_KILOBYTES);
             }
-            return TextEncoding.tryDecode(content).orElseGet(() -> new String(content, Charset.forName("windows-1252")));
+            return TextEncoding.tryDecode(content)
+                    .orElseGet(() -> new String(content, Charset.forName("windows-1252")));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -47,6 +47,7 @@ public record RowFilter(String column, Operator operator, List<Object> operands)
         }
         return operand instanceof LocalDate day
                 ? ((LocalDate) cell).compareTo(day)
-                : SearchPatterns.plainFullText(cell.toString()).compareTo(SearchPatterns.plainFullText(operand.toString()));
+                : SearchPatterns.plainFullText(cell.toString())
+                        .compareTo(SearchPatterns.plainFullText(operand.toString()));
     }
 }

@@ -30,7 +30,11 @@ class AssessmentPages {
     private final CurrentUser currentUser;
 
     AssessmentPages(
-            Assessor assessor, InitiativeFrames frames, Commands commands, Colleagues colleagues, CurrentUser currentUser) {
+            Assessor assessor,
+            InitiativeFrames frames,
+            Commands commands,
+            Colleagues colleagues,
+            CurrentUser currentUser) {
         this.assessor = assessor;
         this.frames = frames;
         this.commands = commands;

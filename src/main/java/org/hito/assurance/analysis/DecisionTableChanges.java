@@ -25,13 +25,18 @@ final class DecisionTableChanges {
         for (Rule rule : after) {
             String name = named.apply(now.indexOf(rule.id()) + 1);
             if (!old.contains(rule.id())) {
-                changes.add(new VersionChange(Kind.ADDED, rule.id(), name, null, differingCells(rule.cells(), Map.of())));
+                changes.add(
+                        new VersionChange(Kind.ADDED, rule.id(), name, null, differingCells(rule.cells(), Map.of())));
                 continue;
             }
             Map<String, String> then = before.get(old.indexOf(rule.id())).cells();
             if (!then.equals(rule.cells())) {
-                changes.add(
-                        new VersionChange(Kind.CHANGED, rule.id(), name, differingCells(then, rule.cells()), differingCells(rule.cells(), then)));
+                changes.add(new VersionChange(
+                        Kind.CHANGED,
+                        rule.id(),
+                        name,
+                        differingCells(then, rule.cells()),
+                        differingCells(rule.cells(), then)));
             }
             String followed = predecessor(rule.id(), old, now);
             String follows = predecessor(rule.id(), now, old);

@@ -69,7 +69,8 @@ final class FormChanges {
             changes.add(new VersionChange(Kind.RENAMED, now.path(), name, then.label(), now.label()));
         }
         if (then.required() != now.required()) {
-            changes.add(new VersionChange(now.required() ? Kind.REQUIRED : Kind.OPTIONAL, now.path(), name, null, null));
+            changes.add(
+                    new VersionChange(now.required() ? Kind.REQUIRED : Kind.OPTIONAL, now.path(), name, null, null));
         }
         if (!rest(then).equals(rest(now))) {
             changes.add(new VersionChange(Kind.CHANGED, now.path(), name, null, null));

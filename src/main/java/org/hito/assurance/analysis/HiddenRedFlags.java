@@ -29,7 +29,9 @@ class HiddenRedFlags implements RecordDeclaration, AuditDerivedLists {
     }
 
     public List<Difference> others(@Nullable String page) {
-        return page == null ? look.hidden().stream().map(SearchIndexCheck::hidden).toList() : List.of();
+        return page == null
+                ? look.hidden().stream().map(SearchIndexCheck::hidden).toList()
+                : List.of();
     }
 
     @Override

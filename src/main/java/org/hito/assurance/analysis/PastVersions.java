@@ -110,7 +110,8 @@ public class PastVersions {
                 .values()
                 .stream()
                 .map(it -> new VersionedResource(kind, last(it).key(), name(last(it)), it))
-                .sorted(Comparator.comparing((VersionedResource it) -> last(it.versions()).since())
+                .sorted(Comparator.comparing(
+                                (VersionedResource it) -> last(it.versions()).since())
                         .reversed()
                         .thenComparing(VersionedResource::name))
                 .toList();

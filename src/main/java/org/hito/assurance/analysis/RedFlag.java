@@ -1,4 +1,5 @@
 package org.hito.assurance.analysis;
+
 import io.swagger.v3.oas.annotations.media.Schema;
 
 /**

@@ -84,7 +84,8 @@ class RedFlagScanner {
     /** Earlier versions may have known fewer red flags, so none is reported as hidden before the first full scan. */
     private volatile boolean complete;
 
-    RedFlagScanner(JdbcClient jdbc, CommunityCalendar calendar, SearchIndexCheck search, TransactionTemplate transaction) {
+    RedFlagScanner(
+            JdbcClient jdbc, CommunityCalendar calendar, SearchIndexCheck search, TransactionTemplate transaction) {
         this.jdbc = jdbc;
         this.calendar = calendar;
         this.search = search;

@@ -13,9 +13,9 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.hito.audit.History;
 import org.hito.audit.History.EntryRef;
+import org.hito.history.AuditLogBrowser;
 import org.hito.history.InitiativeHistory;
 import org.hito.history.InitiativeHistory.DescribedEntry;
-import org.hito.history.AuditLogBrowser;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Cursor;
 import org.hito.platform.PageOf;
@@ -53,7 +53,8 @@ public class RedFlags {
      * @param day the date that the entry is compared with, or null
      * @param firm the firm that is on both sides, or null for other kinds of red flag
      */
-    public record FlaggedEntry(DescribedEntry entry, @Nullable DescribedEntry before, @Nullable String day, @Nullable Firm firm) {}
+    public record FlaggedEntry(
+            DescribedEntry entry, @Nullable DescribedEntry before, @Nullable String day, @Nullable Firm firm) {}
 
     /**
      * @param name the name in the directory, or as it was entered
@@ -63,7 +64,8 @@ public class RedFlags {
     @Schema(name = "ClueFirm")
     public record Firm(String name, boolean registered) {}
 
-    private record Row(EntryRef place, Instant at, @Nullable EntryRef before, @Nullable String day, @Nullable Firm firm) {}
+    private record Row(
+            EntryRef place, Instant at, @Nullable EntryRef before, @Nullable String day, @Nullable Firm firm) {}
 
     private final AuditLogBrowser desk;
     private final RedFlagScanner look;
@@ -147,8 +149,8 @@ public class RedFlags {
         Map<EntryRef, DescribedEntry> told = new HashMap<>();
         sentences
                 .describe(new ArrayList<>(history.at(places).values()))
-                .forEach(
-                        it -> told.put(new EntryRef(it.entry().stream(), it.entry().seq()), it));
+                .forEach(it ->
+                        told.put(new EntryRef(it.entry().stream(), it.entry().seq()), it));
         return rows.stream()
                 .map(it -> new FlaggedEntry(
                         Objects.requireNonNull(told.get(it.place())),

@@ -1,6 +1,6 @@
 package org.hito.assurance.analysis;
-import io.swagger.v3.oas.annotations.media.Schema;
 
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,9 +16,9 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.hito.history.LiveDiagram;
 import org.hito.history.AuditLogBrowser;
 import org.hito.history.AuditNames;
+import org.hito.history.LiveDiagram;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.platform.Ids;
 import org.hito.platform.NotFound;

@@ -1,9 +1,9 @@
 package org.hito.assurance.finding;
 
 import java.time.Instant;
-import org.hito.audit.AuditStream;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.springframework.stereotype.Component;
 
 /** Writes the audit entries of findings. */

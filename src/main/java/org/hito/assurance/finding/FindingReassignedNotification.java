@@ -8,8 +8,8 @@ import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.notification.NotificationContent;
 import org.hito.notification.NotificationKind;
-import org.hito.notification.OutboxEvent;
 import org.hito.notification.Outbox;
+import org.hito.notification.OutboxEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
@@ -49,13 +49,15 @@ class FindingReassignedNotification implements NotificationKind {
 
     @Override
     public Optional<NotificationContent> news(OutboxEvent outboxEvent) {
-        return Optional.of(
-                NotificationContent.of(Set.of(UUID.fromString(outboxEvent.fact("from"))), "notification.finding", outboxEvent.fact("path"))
-                        .with("title", outboxEvent.fact("title"))
-                        .with(
-                                "to",
-                                people.find(UUID.fromString(outboxEvent.fact("to")))
-                                        .map(PersonView::displayName)
-                                        .orElse("")));
+        return Optional.of(NotificationContent.of(
+                        Set.of(UUID.fromString(outboxEvent.fact("from"))),
+                        "notification.finding",
+                        outboxEvent.fact("path"))
+                .with("title", outboxEvent.fact("title"))
+                .with(
+                        "to",
+                        people.find(UUID.fromString(outboxEvent.fact("to")))
+                                .map(PersonView::displayName)
+                                .orElse("")));
     }
 }

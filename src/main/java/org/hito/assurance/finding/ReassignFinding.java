@@ -23,8 +23,8 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
-import org.hito.workflow.task.TaskOperations;
 import org.hito.workflow.task.InAppNotifications;
+import org.hito.workflow.task.TaskOperations;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
 
@@ -35,7 +35,8 @@ import org.springframework.context.ApplicationEventPublisher;
         page = "/findings/{id}/owner",
         operation = "finding_handOn",
         notice = "finding.handed-on")
-public class ReassignFinding implements InputCommand<Finding, ReassignFinding.NewOwner, Finding>, SubjectLoader<Finding> {
+public class ReassignFinding
+        implements InputCommand<Finding, ReassignFinding.NewOwner, Finding>, SubjectLoader<Finding> {
 
     private static final String OWNER = "owner";
     private static final String ANSWER = "UserTask_AnswerFinding";

@@ -11,8 +11,8 @@ import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
-import org.hito.workflow.task.TaskOperations;
 import org.hito.workflow.task.InAppNotifications;
+import org.hito.workflow.task.TaskOperations;
 
 /** Lets another auditor review the answer to a finding whose author is no longer an auditor. */
 @CommandRoute(
@@ -41,7 +41,9 @@ public class TakeReview implements ButtonCommand<Finding, Finding> {
         List<PersonView> auditors = people.having(Role.AUDITOR);
         return auditors.isEmpty() || judges(finding.writer(), auditors)
                 ? List.of(InAppNotifications.key(OWNER, finding.writer()))
-                : auditors.stream().map(it -> InAppNotifications.key(OWNER, it.id())).toList();
+                : auditors.stream()
+                        .map(it -> InAppNotifications.key(OWNER, it.id()))
+                        .toList();
     }
 
     @Override
@@ -58,7 +60,8 @@ public class TakeReview implements ButtonCommand<Finding, Finding> {
         tasks.openAt(WriteFinding.PROCESS, Set.of(JUDGE)).stream()
                 .filter(it -> it.businessKey().equals(finding.id().toString()))
                 .filter(it -> tasks.changeAudience(
-                        it, List.of(InAppNotifications.key(OWNER, people.current().id()))))
+                        it,
+                        List.of(InAppNotifications.key(OWNER, people.current().id()))))
                 .forEach(it -> auditLog.reviewTaken(finding));
         return finding;
     }

@@ -2,8 +2,8 @@ package org.hito.assurance.integrity;
 
 import java.time.Instant;
 import java.util.List;
-import org.hito.audit.Difference;
 import org.hito.audit.AuditLogVerifier.Verdict;
+import org.hito.audit.Difference;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -9,12 +9,12 @@ import java.util.Objects;
 import java.util.SortedSet;
 import java.util.function.Predicate;
 import org.hito.audit.AuditStream;
+import org.hito.audit.AuditedValue;
+import org.hito.audit.AuditedValueReader;
 import org.hito.audit.Comparison;
 import org.hito.audit.Difference;
 import org.hito.audit.EraseValues;
 import org.hito.audit.HashedEntries;
-import org.hito.audit.AuditedValueReader;
-import org.hito.audit.AuditedValue;
 import org.hito.audit.HistoryEntry;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -111,7 +111,8 @@ class GatherProof {
         }
 
         private void read(AuditStream stream, Predicate<HistoryEntry> told) {
-            entries.each(stream, Long.MAX_VALUE, it -> choose(stream, it.entry(), isDisclosed(stream, it.entry(), told)));
+            entries.each(
+                    stream, Long.MAX_VALUE, it -> choose(stream, it.entry(), isDisclosed(stream, it.entry(), told)));
         }
 
         /** An erasure entry is disclosed if the entry whose values it erased is disclosed. */

@@ -142,7 +142,8 @@ public class PreparedProofs {
                 proof.writeTo(hashed, percent -> shelf.put(key, PreparedProof.making(proof.name(), since, percent)));
                 String sha256 =
                         HexFormat.of().formatHex(hashed.getMessageDigest().digest());
-                PreparedProof made = new PreparedProof(proof.name(), since, State.MADE, 100, Files.size(file), sha256, file, erased);
+                PreparedProof made =
+                        new PreparedProof(proof.name(), since, State.MADE, 100, Files.size(file), sha256, file, erased);
                 shelf.put(key, made);
                 outdateIfErased(key, made);
             }

@@ -13,4 +13,5 @@ import java.util.UUID;
  * @param outcome the message key of the outcome
  * @param minutes the minutes that record it
  */
-record ProofDecision(UUID round, UUID item, String body, String title, Instant at, String outcome, List<UUID> minutes) {}
+record ProofDecision(
+        UUID round, UUID item, String body, String title, Instant at, String outcome, List<UUID> minutes) {}

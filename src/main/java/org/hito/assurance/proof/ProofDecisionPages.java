@@ -71,7 +71,10 @@ class ProofDecisionPages {
                         LinkedHashMap::new,
                         Collectors.mapping(
                                 it -> new Line(
-                                        path(it, language), titles.say(it.title()), dateFormatter.day(it.at()), it.outcome()),
+                                        path(it, language),
+                                        titles.say(it.title()),
+                                        dateFormatter.day(it.at()),
+                                        it.outcome()),
                                 Collectors.toList())));
     }
 

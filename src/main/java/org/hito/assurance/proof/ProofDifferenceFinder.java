@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.hito.audit.Difference;
 import org.hito.audit.AuditedValue;
+import org.hito.audit.Difference;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the records in a proof that differ from their audit entries. The proof's own verifier finds the same ones. */
@@ -31,7 +31,8 @@ final class ProofDifferenceFinder {
             if (auditValueLocation != null && auditValueLocation.sha256() != null) {
                 String now = it.missing() ? null : written.sha256(it.path());
                 if (!auditValueLocation.sha256().equals(now)
-                        && told.add(auditValueLocation.stream().name() + " " + auditValueLocation.entry() + " " + auditValueLocation.at())) {
+                        && told.add(auditValueLocation.stream().name() + " " + auditValueLocation.entry() + " "
+                                + auditValueLocation.at())) {
                     found.add(differs(it, auditValueLocation, now));
                 }
             }

@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.hito.audit.AuditStream;
 import org.hito.audit.History;
-import org.hito.history.InitiativeHistory;
 import org.hito.history.AuditNames;
+import org.hito.history.InitiativeHistory;
 import org.hito.platform.web.DateFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -71,8 +71,8 @@ class ProofDocumentIndex {
                 .sorted(Comparator.comparing(it -> it.kind().equals("sealed")))
                 .collect(Collectors.groupingBy(it -> it.home().stream(), LinkedHashMap::new, Collectors.toList()));
         Comparator<Map.Entry<AuditStream, List<ProofDocument>>> order = Comparator.comparing(it -> place(it.getKey()));
-        Map<String, String> called =
-                names.streamLabels(byStream.keySet().stream().map(AuditStream::name).toList());
+        Map<String, String> called = names.streamLabels(
+                byStream.keySet().stream().map(AuditStream::name).toList());
         Comparator<Object> byName = Collator.getInstance(language);
         return byStream.entrySet().stream()
                 .sorted(order.thenComparing(it -> name(called, it.getKey()), byName))

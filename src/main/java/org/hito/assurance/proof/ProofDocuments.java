@@ -77,7 +77,8 @@ class ProofDocuments {
     /** @param records the stored values; those of minutes show where their text is sealed */
     List<ProofDocument> of(ProofScope proofScope, SealFinder seals, List<AuditedValue> records) {
         List<ProofDocument> papers = new ArrayList<>();
-        proofScope.dossiers()
+        proofScope
+                .dossiers()
                 .forEach(it ->
                         papers.addAll(dossier(it, seals.dossiers.get(it.item().toString()))));
         proofScope.minutes().forEach(it -> papers.addAll(minutes(it, records)));
@@ -144,7 +145,8 @@ class ProofDocuments {
                         return text.title() + " · " + text.body();
                     };
                     Map<String, String> of = Map.of(MINUTES, minutes.id().toString());
-                    AuditValueLocation signed = sealed(minutes, language.equals("es") ? "paper" : "paperOfCopy", records);
+                    AuditValueLocation signed =
+                            sealed(minutes, language.equals("es") ? "paper" : "paperOfCopy", records);
                     return Stream.of(
                             new ProofDocument(
                                     path + "." + language + ".pdf",
@@ -199,7 +201,11 @@ class ProofDocuments {
     }
 
     private static ProofDocument printed(
-            String path, ProofDocumentOwner proofDocumentOwner, Supplier<String> name, String language, Supplier<byte[]> content) {
+            String path,
+            ProofDocumentOwner proofDocumentOwner,
+            Supplier<String> name,
+            String language,
+            Supplier<byte[]> content) {
         return new ProofDocument(
                 path + "." + language + ".pdf",
                 "dossier",
@@ -234,9 +240,11 @@ class ProofDocuments {
 
     private List<DocumentView> storedFiles(SealFinder seals) {
         Map<UUID, List<String>> byInitiative = new TreeMap<>();
-        seals.files.forEach((id, auditValueLocation) -> auditValueLocation.stream().initiative().ifPresent(it -> byInitiative
-                .computeIfAbsent(it, initiative -> new ArrayList<>())
-                .add(id)));
+        seals.files.forEach((id, auditValueLocation) -> auditValueLocation.stream()
+                .initiative()
+                .ifPresent(it -> byInitiative
+                        .computeIfAbsent(it, initiative -> new ArrayList<>())
+                        .add(id)));
         return byInitiative.entrySet().stream()
                 .flatMap(it -> documents.views(it.getKey(), it.getValue()).stream())
                 .sorted(Comparator.comparing(DocumentView::uploadedAt).thenComparing(DocumentView::id))

@@ -50,16 +50,16 @@ class ProofModels {
                 .map(it -> it.item().id().toString())
                 .distinct()
                 .toList()));
-        references.addAll(
-                dossiers.forms(proofScope.dossiers().stream().map(Submission::id).toList()));
+        references.addAll(dossiers.forms(
+                proofScope.dossiers().stream().map(Submission::id).toList()));
         return references;
     }
 
     List<ProofDocument> of(SortedSet<String> references, SealFinder seals) {
         return Stream.concat(
                         references.stream()
-                                .flatMap(it ->
-                                        sources
+                                .flatMap(
+                                        it -> sources
                                                 .of(it)
                                                 .map(source -> document(it, source.name(), seals.models.get(it)))
                                                 .stream()),

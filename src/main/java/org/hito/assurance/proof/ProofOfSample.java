@@ -92,7 +92,8 @@ public class ProofOfSample {
         sample.mayDraw(criteria);
         ActingUser asking = currentUser.get();
         return new Proofs.Proof(
-                messages.getMessage("proof.sample.title", new Object[] {criteria.seed()}, LocaleContextHolder.getLocale()),
+                messages.getMessage(
+                        "proof.sample.title", new Object[] {criteria.seed()}, LocaleContextHolder.getLocale()),
                 "hito-sample",
                 (out, percent) -> write(criteria, asking, out, percent));
     }

@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.hito.council.item.FrozenDocumentRenderer;
 import org.hito.council.item.FrozenDocuments;
 import org.hito.council.item.ItemTitles;
-import org.hito.council.item.FrozenDocumentRenderer;
 import org.hito.council.round.RoundList;
 import org.hito.platform.Ids;
 import org.hito.platform.Sha256;
@@ -111,7 +111,15 @@ class ProofSubmittedDocuments {
         Map<String, String> item = Map.of("item", it.given.item());
         String sealed = it.path + ".json";
         if (texts == null) {
-            return Stream.of(new ProofDocument(sealed, ProofDocuments.SEALED, name, proofDocumentOwner, item, auditValueLocation, auditValueLocation, null));
+            return Stream.of(new ProofDocument(
+                    sealed,
+                    ProofDocuments.SEALED,
+                    name,
+                    proofDocumentOwner,
+                    item,
+                    auditValueLocation,
+                    auditValueLocation,
+                    null));
         }
         String address = Objects.requireNonNull(it.address);
         return Stream.concat(

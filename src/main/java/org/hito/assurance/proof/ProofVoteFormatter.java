@@ -225,7 +225,8 @@ class ProofVoteFormatter {
                 claim.grounds(),
                 ruling == null
                         ? message("council.claim.pending")
-                        : message("council.claim.ruled." + (ruling.upheld() ? "upheld" : "dismissed"), name(ruling.by())),
+                        : message(
+                                "council.claim.ruled." + (ruling.upheld() ? "upheld" : "dismissed"), name(ruling.by())),
                 ruling == null ? null : ruling.reasons());
     }
 

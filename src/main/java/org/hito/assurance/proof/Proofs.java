@@ -90,7 +90,8 @@ public class Proofs {
     }
 
     private Proof of(ProofScope proofScope) {
-        return new Proof(proofScope.name(), proofScope.file(), (out, percent) -> write.to(out, gather.of(proofScope), percent));
+        return new Proof(
+                proofScope.name(), proofScope.file(), (out, percent) -> write.to(out, gather.of(proofScope), percent));
     }
 
     /** The SHA-256 (hex) of the verifier program in every proof. */

@@ -60,7 +60,10 @@ final class SealFinder {
 
     SealFinder(ProofScope proofScope) {
         this.proofScope = proofScope;
-        proofScope.dossiers().stream().map(Submission::item).map(Object::toString).forEach(items::add);
+        proofScope.dossiers().stream()
+                .map(Submission::item)
+                .map(Object::toString)
+                .forEach(items::add);
     }
 
     /** Collects the entry's seals. Returns whether it has any, in which case a signed checkpoint must cover it. */
@@ -112,7 +115,8 @@ final class SealFinder {
                 .filter(it -> proofScope.files().test(it.getKey()))
                 .filter(it -> files.putIfAbsent(
                                 it.getKey(),
-                                new AuditValueLocation(stream, entry.seq(), "leaf/evidence/" + it.getKey(), it.getValue()))
+                                new AuditValueLocation(
+                                        stream, entry.seq(), "leaf/evidence/" + it.getKey(), it.getValue()))
                         == null)
                 .count();
         return found > 0;
@@ -174,8 +178,11 @@ final class SealFinder {
                         new AuditValueLocation(stream, entry.seq(), place, sha256)));
     }
 
-    private static boolean seal(Map<String, AuditValueLocation> seals, String of, AuditStream stream, HistoryEntry entry) {
-        return seals.putIfAbsent(of, new AuditValueLocation(stream, entry.seq(), "data/" + SHA256, value(entry, SHA256))) == null;
+    private static boolean seal(
+            Map<String, AuditValueLocation> seals, String of, AuditStream stream, HistoryEntry entry) {
+        return seals.putIfAbsent(
+                        of, new AuditValueLocation(stream, entry.seq(), "data/" + SHA256, value(entry, SHA256)))
+                == null;
     }
 
     private static String value(HistoryEntry entry, String key) {

@@ -11,12 +11,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntConsumer;
 import org.hito.audit.AuditStream;
+import org.hito.audit.AuditedValue;
 import org.hito.audit.Checkpoints;
 import org.hito.audit.Difference;
+import org.hito.audit.ExportedCheckpoint;
 import org.hito.audit.HashedEntries;
 import org.hito.audit.HashedEntries.Hashed;
-import org.hito.audit.AuditedValue;
-import org.hito.audit.ExportedCheckpoint;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -130,7 +130,8 @@ class WriteProof {
 
     private void records(ProofContents proofContents, OutputStream lines) {
         // the value exactly as the entry spells it, so that both can be compared character by character
-        proofContents.records()
+        proofContents
+                .records()
                 .forEach(it -> write(
                         lines, json.writeValueAsString(line(it)).replaceFirst("}$", ",\"value\":") + it.value() + "}"));
         proofContents.papers().stream()
@@ -139,7 +140,10 @@ class WriteProof {
     }
 
     private Map<String, @Nullable Object> line(AuditedValue value) {
-        return line(value.kind(), value.ids(), new AuditValueLocation(new AuditStream(value.stream()), value.seq(), value.at()));
+        return line(
+                value.kind(),
+                value.ids(),
+                new AuditValueLocation(new AuditStream(value.stream()), value.seq(), value.at()));
     }
 
     private static Map<String, @Nullable Object> line(ProofDocument proofDocument) {
@@ -148,11 +152,14 @@ class WriteProof {
         return line;
     }
 
-    private static Map<String, @Nullable Object> line(String kind, Map<String, String> of, @Nullable AuditValueLocation auditValueLocation) {
+    private static Map<String, @Nullable Object> line(
+            String kind, Map<String, String> of, @Nullable AuditValueLocation auditValueLocation) {
         Map<String, @Nullable Object> line = new LinkedHashMap<>();
         line.put("record", kind);
         line.put("of", of);
-        line.put("stream", auditValueLocation == null ? "" : auditValueLocation.stream().name());
+        line.put(
+                "stream",
+                auditValueLocation == null ? "" : auditValueLocation.stream().name());
         line.put("entry", auditValueLocation == null ? 0 : auditValueLocation.entry());
         line.put("at", auditValueLocation == null ? "" : auditValueLocation.at());
         return line;

@@ -13,9 +13,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.audit.HistorySearch;
 import org.hito.audit.HistorySearch.Term;
+import org.hito.history.AuditLogBrowser;
 import org.hito.history.InitiativeHistory;
 import org.hito.history.InitiativeHistory.DescribedEntry;
-import org.hito.history.AuditLogBrowser;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.PageLimit;
@@ -241,11 +241,13 @@ public class AuditSearch {
      * Fallback for terms that are stored in no entry, such as a step's subject: renders the newest entries and returns those
      * whose description contains all terms.
      */
-    private PageOf<DescribedEntry> searchDescriptions(HistorySearch.Criteria sought, List<TypedText.Part> parts, int limit) {
+    private PageOf<DescribedEntry> searchDescriptions(
+            HistorySearch.Criteria sought, List<TypedText.Part> parts, int limit) {
         List<DescribedEntry> found = new ArrayList<>();
         String next = null;
         for (int pages = 0; pages < TOLD && found.size() < limit && (pages == 0 || next != null); pages++) {
-            PageOf<DescribedEntry> page = search.page(sought, next, PageLimit.MAX).with(sentences::describe);
+            PageOf<DescribedEntry> page =
+                    search.page(sought, next, PageLimit.MAX).with(sentences::describe);
             page.items().stream()
                     .filter(it -> TypedText.says(it.sentence(), parts))
                     .limit(limit - found.size())

@@ -63,7 +63,8 @@ final class TypedText {
      */
     static List<Part> parts(String typed, Locale locale, ZoneId zone) {
         List<Part> parts = new ArrayList<>();
-        Matcher days = DAY.matcher(SearchPatterns.plainFullText(typed.length() > LONGEST ? typed.substring(0, LONGEST) : typed));
+        Matcher days = DAY.matcher(
+                SearchPatterns.plainFullText(typed.length() > LONGEST ? typed.substring(0, LONGEST) : typed));
         StringBuilder rest = new StringBuilder();
         while (days.find()) {
             Optional<Part> day = day(days, locale, zone);
@@ -140,6 +141,7 @@ final class TypedText {
     }
 
     private static boolean named(Month month, String word, Locale locale) {
-        return SearchPatterns.plain(month.getDisplayName(TextStyle.FULL, locale)).startsWith(word);
+        return SearchPatterns.plain(month.getDisplayName(TextStyle.FULL, locale))
+                .startsWith(word);
     }
 }

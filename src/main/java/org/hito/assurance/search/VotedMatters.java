@@ -80,6 +80,7 @@ class VotedMatters {
 
     private Stream<String> composed(String word, Locale language) {
         return titles.storedVariants(word, language).stream()
-                .map(it -> SearchPatterns.escapeLike(SearchPatterns.plainFullText(it)).replaceAll("\\{\\d}", "%") + "%");
+                .map(it -> SearchPatterns.escapeLike(SearchPatterns.plainFullText(it))
+                                .replaceAll("\\{\\d}", "%") + "%");
     }
 }

@@ -13,9 +13,9 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.audit.Amendable;
+import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Comparison;
-import org.hito.audit.AuditEntry;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

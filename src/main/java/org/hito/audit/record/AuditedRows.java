@@ -83,7 +83,9 @@ public class AuditedRows {
             if (values.get(field) instanceof List<?> moments) {
                 values.put(
                         field,
-                        moments.stream().map(it -> toEntryFormat(String.valueOf(it))).toList());
+                        moments.stream()
+                                .map(it -> toEntryFormat(String.valueOf(it)))
+                                .toList());
             }
         };
     }

@@ -47,7 +47,8 @@ class DeclaredComparisons implements Comparison.Source {
     private Stream<Supplier<List<Comparison>>> suppliers(RecordType<?> type) {
         Stream<Supplier<List<Comparison>>> byHand =
                 type.all(Comparisons.class).stream().map(Comparisons::create);
-        Supplier<List<Comparison>> simple = () -> List.of(type.fields().comparison(type, rows, new MergedOrganisationIds(jdbc)));
+        Supplier<List<Comparison>> simple =
+                () -> List.of(type.fields().comparison(type, rows, new MergedOrganisationIds(jdbc)));
         return type.fields().isEmpty() ? byHand : Stream.concat(Stream.of(simple), byHand);
     }
 

@@ -51,7 +51,12 @@ public class PastRecordCheck {
     private @Nullable LocalDate reached;
     private LocalDate lookedAgain = LocalDate.MIN;
 
-    PastRecordCheck(RecordCheck records, AsOfReader asOfReader, JdbcClient jdbc, CommunityCalendar calendar, RecordAlarms alarms) {
+    PastRecordCheck(
+            RecordCheck records,
+            AsOfReader asOfReader,
+            JdbcClient jdbc,
+            CommunityCalendar calendar,
+            RecordAlarms alarms) {
         this.records = records;
         this.asOfReader = asOfReader;
         this.jdbc = jdbc;
@@ -184,7 +189,8 @@ public class PastRecordCheck {
 
     /** Compares everything except files: their rows never change, and they are hashed on every download. */
     private List<Difference> differencesAsOf(Instant moment) {
-        return differencesAsOf(moment, () -> records.differences(it -> !it.fields().contains(Comparison.EVIDENCE)));
+        return differencesAsOf(
+                moment, () -> records.differences(it -> !it.fields().contains(Comparison.EVIDENCE)));
     }
 
     private List<Difference> differencesAsOf(Instant moment, Supplier<List<Difference>> compared) {

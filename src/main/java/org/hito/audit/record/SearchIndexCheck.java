@@ -7,15 +7,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.StreamSupport;
+import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditLogAlarm;
+import org.hito.audit.AuditLogVerifier.Flaw;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Difference;
 import org.hito.audit.EntryCheck;
 import org.hito.audit.History.EntryRef;
 import org.hito.audit.RecordCheck;
-import org.hito.audit.AuditLog;
-import org.hito.audit.AuditLogAlarm;
-import org.hito.audit.AuditEntry;
-import org.hito.audit.AuditLogVerifier.Flaw;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -131,8 +131,8 @@ public class SearchIndexCheck implements RecordDeclaration {
                 .param("now", now.written)
                 .param("compared", compared)
                 .param("most", AT_A_TIME)
-                .query((row, n) ->
-                        new BadIndexRow(new EntryRef(row.getString(1), row.getLong(2)), row.getBoolean(3), row.getBoolean(4)))
+                .query((row, n) -> new BadIndexRow(
+                        new EntryRef(row.getString(1), row.getLong(2)), row.getBoolean(3), row.getBoolean(4)))
                 .list();
         if (found.isEmpty()) {
             compared = now.seen - NEIGHBOURS;
@@ -187,7 +187,10 @@ public class SearchIndexCheck implements RecordDeclaration {
                 .with("count", hidden.size())
                 .with(
                         ENTRIES,
-                        hidden.stream().limit(NAMED).map(SearchIndexCheck::named).toList()));
+                        hidden.stream()
+                                .limit(NAMED)
+                                .map(SearchIndexCheck::named)
+                                .toList()));
     }
 
     /** The resolved alarms about entries that were hidden from the search. */

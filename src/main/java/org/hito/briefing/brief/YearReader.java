@@ -43,8 +43,8 @@ class YearReader implements SubmissionReader {
     @Override
     public Optional<Facts> read(Item item, UUID initiative) {
         return years.of(initiative).stream()
-                .filter(operatingYear ->
-                        item.papers().stream().anyMatch(it -> it.href().contains("/years/" + operatingYear.number() + "/")))
+                .filter(operatingYear -> item.papers().stream()
+                        .anyMatch(it -> it.href().contains("/years/" + operatingYear.number() + "/")))
                 .findFirst()
                 .map(years::papers)
                 .flatMap(all -> all.stream()

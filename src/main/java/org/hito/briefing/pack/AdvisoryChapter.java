@@ -8,8 +8,8 @@ import org.hito.initiative.Initiatives;
 import org.hito.operation.year.RunningYear;
 import org.hito.operation.year.RunningYears;
 import org.hito.operation.year.VisibleYears;
-import org.hito.results.reading.RatedIndicator;
 import org.hito.results.reading.RateIndicators;
+import org.hito.results.reading.RatedIndicator;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

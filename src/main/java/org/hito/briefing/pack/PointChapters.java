@@ -12,9 +12,9 @@ import org.hito.briefing.brief.Briefs;
 import org.hito.briefing.brief.IfPermitted;
 import org.hito.council.item.FrozenText;
 import org.hito.council.item.Item;
+import org.hito.council.item.ItemDocument;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.ItemTitles;
-import org.hito.council.item.ItemDocument;
 import org.hito.council.round.ChairCandidates;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundAccess;
@@ -73,7 +73,9 @@ class PointChapters {
 
     boolean isRecused(AgendaPoint point) {
         return !access.mayReadDocuments(point.item())
-                || round(point).filter(it -> it.documentsHiddenFrom(currentUser.person())).isPresent();
+                || round(point)
+                        .filter(it -> it.documentsHiddenFrom(currentUser.person()))
+                        .isPresent();
     }
 
     /** A point for information without documents needs no page: its text is printed on the agenda. */

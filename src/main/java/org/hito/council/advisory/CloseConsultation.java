@@ -108,7 +108,8 @@ public class CloseConsultation
         check.validate();
         OpinionRequest request = context.request();
         end(request, ConsultationEnd.DIRECTOR, currentUser.person(), grounds);
-        processes.sendMessage("council.consultation-closed", PROCESS, request.id().toString(), Map.of());
+        processes.sendMessage(
+                "council.consultation-closed", PROCESS, request.id().toString(), Map.of());
         return None.NONE;
     }
 

@@ -123,7 +123,8 @@ public class Consultations {
                         .stream()
                         .collect(Collectors.toMap(Initiative::id, Function.identity()));
         return requests.stream()
-                .flatMap(it -> visiblePart(it, access.sight(Objects.requireNonNull(about.get(it.initiative())))).stream())
+                .flatMap(it ->
+                        visiblePart(it, access.sight(Objects.requireNonNull(about.get(it.initiative())))).stream())
                 .toList();
     }
 

@@ -12,14 +12,14 @@ import java.util.Set;
 import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Rows;
+import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.PageContent;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.SearchScope;
 import org.hito.audit.record.Searchable;
-import org.hito.audit.record.AuditedRows;
-import org.hito.council.item.SubmittedDocuments;
 import org.hito.council.item.ItemVisibilitySql;
+import org.hito.council.item.SubmittedDocuments;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -198,6 +198,9 @@ class OpinionRecords implements RecordDeclaration {
                                                        WHERE i.project = it.project AND i.body = ANY (:bodies)))
                   ELSE n.advisory_body = ANY (:bodies) END FROM initiative n WHERE n.id = it.initiative)
                 """
-                .formatted(scope.worksIn("it.initiative"), ItemVisibilitySql.recusedFromLatest("n.id"), ItemVisibilitySql.RECUSED);
+                .formatted(
+                        scope.worksIn("it.initiative"),
+                        ItemVisibilitySql.recusedFromLatest("n.id"),
+                        ItemVisibilitySql.RECUSED);
     }
 }

@@ -84,7 +84,9 @@ public class AddSeat implements InputCommand<Body, AddSeat.NewSeat, Body> {
         if (full(body.kind(), seats.size())) {
             throw new StateConflict("problem.nine-advisers", ADVISERS);
         }
-        UUID firm = body.kind() == BodyKind.ADVISORY_COUNCIL ? firms.requireFirmWithoutSeat(body, institution, seats) : null;
+        UUID firm = body.kind() == BodyKind.ADVISORY_COUNCIL
+                ? firms.requireFirmWithoutSeat(body, institution, seats)
+                : null;
         int ordinal = table.nextOrdinal(body.id());
         Seat seat = Seat.vacant(body.id(), ordinal, position, institution.strip(), sector, firm);
         table.add(seat);

@@ -53,9 +53,10 @@ public class AdviserFirms {
             return SeatWarnings.NOTHING;
         }
         KnownFirms known = firms.known(initiative);
-        return new SeatWarnings(ids(seats, seat -> seat.firmAmong(known).isEmpty()), ids(seats, seat -> seat.firmAmong(known)
-                .filter(firm -> seated(known, firm, seats) > 1)
-                .isPresent()));
+        return new SeatWarnings(
+                ids(seats, seat -> seat.firmAmong(known).isEmpty()), ids(seats, seat -> seat.firmAmong(known)
+                        .filter(firm -> seated(known, firm, seats) > 1)
+                        .isPresent()));
     }
 
     /** Returns the firm for a new seat. Throws if it is not in the cluster or already has a seat. */

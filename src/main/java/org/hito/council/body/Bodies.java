@@ -56,7 +56,10 @@ public class Bodies implements SeatsOfPerson {
 
     public Body get(UUID id) {
         return asOfReader.readExisting(
-                "council_body", "id", id, () -> RequestCache.read(new BodyOf(id), () -> table.get(id, calendar.today())));
+                "council_body",
+                "id",
+                id,
+                () -> RequestCache.read(new BodyOf(id), () -> table.get(id, calendar.today())));
     }
 
     /** The bodies' names by id. Unknown ids are omitted. */

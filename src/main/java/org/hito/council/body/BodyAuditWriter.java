@@ -4,9 +4,9 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.audit.AuditStream;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.hito.council.rule.CouncilRule;
 import org.hito.council.rule.RuleFields;
 import org.jspecify.annotations.Nullable;
@@ -70,7 +70,8 @@ class BodyAuditWriter {
     }
 
     void retired(Seat seat, LocalDate day, String grounds) {
-        auditLog.record(seat(seat, SEAT_RETIRED).with(RETIRED_ON, day.toString()).with("grounds", grounds));
+        auditLog.record(
+                seat(seat, SEAT_RETIRED).with(RETIRED_ON, day.toString()).with("grounds", grounds));
     }
 
     void ruleChanged(Body body, CouncilRule before, RuleVersion next) {

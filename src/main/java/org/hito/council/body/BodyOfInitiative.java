@@ -1,9 +1,9 @@
 package org.hito.council.body;
 
 import java.util.UUID;
-import org.hito.audit.AuditStream;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeBodies;
 import org.hito.initiative.Initiatives;
@@ -22,7 +22,11 @@ class BodyOfInitiative {
     private final CouncilChangeNotifications notifications;
     private final AuditLog auditLog;
 
-    BodyOfInitiative(PendingMatters pending, Initiatives initiatives, CouncilChangeNotifications notifications, AuditLog auditLog) {
+    BodyOfInitiative(
+            PendingMatters pending,
+            Initiatives initiatives,
+            CouncilChangeNotifications notifications,
+            AuditLog auditLog) {
         this.pending = pending;
         this.initiatives = initiatives;
         this.notifications = notifications;

@@ -25,7 +25,11 @@ public class EndSubstitute implements ButtonCommand<SeatContext, Body> {
     private final BodyAuditWriter auditLog;
     private final ApplicationEventPublisher events;
 
-    EndSubstitute(Administration administration, BodyTable table, BodyAuditWriter auditLog, ApplicationEventPublisher events) {
+    EndSubstitute(
+            Administration administration,
+            BodyTable table,
+            BodyAuditWriter auditLog,
+            ApplicationEventPublisher events) {
         this.administration = administration;
         this.table = table;
         this.auditLog = auditLog;

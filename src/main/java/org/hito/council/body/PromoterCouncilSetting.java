@@ -27,7 +27,10 @@ class PromoterCouncilSetting implements CommunitySetting {
     private final CouncilChangeNotifications notifications;
 
     PromoterCouncilSetting(
-            Bodies bodies, CommunitySettings settings, PendingMatters pending, CouncilChangeNotifications notifications) {
+            Bodies bodies,
+            CommunitySettings settings,
+            PendingMatters pending,
+            CouncilChangeNotifications notifications) {
         this.bodies = bodies;
         this.settings = settings;
         this.pending = pending;

@@ -40,7 +40,9 @@ class ReinstateBody implements ButtonCommand<Body, Body> {
 
     @Override
     public Permission permission(Body body) {
-        return administration.permission().unless(!body.retired(), () -> StateConflict.harmless("problem.body-not-retired"));
+        return administration
+                .permission()
+                .unless(!body.retired(), () -> StateConflict.harmless("problem.body-not-retired"));
     }
 
     @Override

@@ -12,7 +12,10 @@ final class RequiredFields {
     private RequiredFields() {}
 
     static String text(@Nullable String value, String field) {
-        if (value == null || value.isBlank() || value.length() > MAX_LENGTH || InvisibleCharacters.hasForbiddenInLine(value)) {
+        if (value == null
+                || value.isBlank()
+                || value.length() > MAX_LENGTH
+                || InvisibleCharacters.hasForbiddenInLine(value)) {
             throw new BadInput("problem.missing", field);
         }
         return value.strip();

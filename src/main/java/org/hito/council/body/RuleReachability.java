@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.hito.council.rule.CouncilRule;
 import org.hito.council.rule.HeadCount;
-import org.hito.council.rule.VoteRequirement;
 import org.hito.council.rule.RuleMessage;
+import org.hito.council.rule.VoteRequirement;
 import org.hito.platform.BadInput;
 import org.jspecify.annotations.Nullable;
 

@@ -25,7 +25,8 @@ import org.springframework.stereotype.Component;
 @Component
 public class ConditionList implements SubjectLoader<ConditionContext> {
 
-    private static final String VISIBLE = " WHERE " + ItemVisibilitySql.visibleCondition("c.round", "OR c.owner = :person");
+    private static final String VISIBLE =
+            " WHERE " + ItemVisibilitySql.visibleCondition("c.round", "OR c.owner = :person");
 
     private final JdbcClient jdbc;
     private final ConditionTable table;
@@ -164,6 +165,8 @@ public class ConditionList implements SubjectLoader<ConditionContext> {
     String searchCondition(SearchScope search) {
         search.bind(scope::bind);
         return "(:related OR it.owner = :person) AND (SELECT %s AND NOT %s FROM council_item i WHERE i.id = it.item)"
-                .formatted(ItemVisibilitySql.visibleCondition("it.round", "OR it.owner = :person"), ItemVisibilitySql.RECUSED);
+                .formatted(
+                        ItemVisibilitySql.visibleCondition("it.round", "OR it.owner = :person"),
+                        ItemVisibilitySql.RECUSED);
     }
 }

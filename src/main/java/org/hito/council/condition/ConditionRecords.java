@@ -16,13 +16,13 @@ import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Reading;
 import org.hito.audit.Comparison.Rows;
+import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.PageContent;
 import org.hito.audit.record.PageFiles;
 import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
-import org.hito.audit.record.AuditedRows;
 import org.springframework.stereotype.Component;
 
 /** Declares the conditions of decisions. The latest event of a condition gives its status. */
@@ -301,7 +301,8 @@ class ConditionRecords implements RecordDeclaration {
                         List.of(CONDITION),
                         List.of(ConditionAuditWriter.SETTLED),
                         Match.COPY,
-                        conditions("c.settled_at AS \"" + ConditionAuditWriter.SETTLED + "\"", " WHERE c.status = 'OPEN'"),
+                        conditions(
+                                "c.settled_at AS \"" + ConditionAuditWriter.SETTLED + "\"", " WHERE c.status = 'OPEN'"),
                         (event, end) -> null),
                 // a lapsed condition retains its lapse time, even after late evidence
                 settled(Set.of(LAPSED), "c.lapsed_at", " WHERE c.lapsed_at IS NOT NULL"));

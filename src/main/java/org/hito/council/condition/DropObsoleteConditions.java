@@ -27,7 +27,9 @@ public class DropObsoleteConditions {
     /** Drops the lapsed conditions of these matters, because the body has decided again. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void dropLapsed(Collection<UUID> items) {
-        table.lockOutstandingOf(items).stream().filter(it -> it.lapsed() != null).forEach(this::drop);
+        table.lockOutstandingOf(items).stream()
+                .filter(it -> it.lapsed() != null)
+                .forEach(this::drop);
     }
 
     /** Drops all outstanding conditions of these matters, because their subject has ended. */

@@ -29,7 +29,11 @@ class InitiativeConditionsListener {
     private final Clock clock;
 
     InitiativeConditionsListener(
-            ConditionTable table, ConditionProcess token, ConditionAuditWriter auditLog, Initiatives initiatives, Clock clock) {
+            ConditionTable table,
+            ConditionProcess token,
+            ConditionAuditWriter auditLog,
+            Initiatives initiatives,
+            Clock clock) {
         this.table = table;
         this.token = token;
         this.auditLog = auditLog;

@@ -46,7 +46,8 @@ public class LapseCondition {
         Instant now = clock.instant();
         table.lapsed(id, now);
         auditLog.lapsed(condition, now);
-        sendNotification(condition, LAPSED, List.of(owner(condition), InAppNotifications.key("chair", condition.body())));
+        sendNotification(
+                condition, LAPSED, List.of(owner(condition), InAppNotifications.key("chair", condition.body())));
         events.publishEvent(new ConditionLapsed(
                 id,
                 condition.item(),

@@ -17,7 +17,8 @@ public class ReassignConditions {
     private final ConditionAuditWriter auditLog;
     private final Successors successors;
 
-    ReassignConditions(ConditionTable table, ConditionProcess token, ConditionAuditWriter auditLog, Successors successors) {
+    ReassignConditions(
+            ConditionTable table, ConditionProcess token, ConditionAuditWriter auditLog, Successors successors) {
         this.table = table;
         this.token = token;
         this.auditLog = auditLog;

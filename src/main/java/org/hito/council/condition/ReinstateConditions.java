@@ -18,7 +18,8 @@ public class ReinstateConditions {
     private final ConditionAuditWriter auditLog;
     private final Initiatives initiatives;
 
-    ReinstateConditions(ConditionTable table, ConditionProcess token, ConditionAuditWriter auditLog, Initiatives initiatives) {
+    ReinstateConditions(
+            ConditionTable table, ConditionProcess token, ConditionAuditWriter auditLog, Initiatives initiatives) {
         this.table = table;
         this.token = token;
         this.auditLog = auditLog;

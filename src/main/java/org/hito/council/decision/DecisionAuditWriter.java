@@ -3,9 +3,9 @@ package org.hito.council.decision;
 import java.time.LocalDate;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.audit.AuditStream;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -31,9 +31,7 @@ class DecisionAuditWriter {
 
     void due(ReviewDue review) {
         UUID initiative = review.initiative();
-        auditLog.record(AuditEntry.of(
-                        AuditStream.initiativeOrBody(initiative, review.body()),
-                        "council.review-due")
+        auditLog.record(AuditEntry.of(AuditStream.initiativeOrBody(initiative, review.body()), "council.review-due")
                 .with("round", review.round().toString())
                 .with("title", review.title())
                 .with("due", review.due().toString()));

@@ -37,7 +37,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
         may = "review",
         notice = "council.review.planned")
 public class ReviewDecision
-        implements InputCommand<DecisionContext, DecisionReviewRequest, ReviewDecision.Reviewed>, SubjectLoader<DecisionContext> {
+        implements InputCommand<DecisionContext, DecisionReviewRequest, ReviewDecision.Reviewed>,
+                SubjectLoader<DecisionContext> {
 
     private final DecisionRegister register;
     private final Bodies bodies;

@@ -2,8 +2,8 @@ package org.hito.council.election;
 
 import java.time.LocalDate;
 import java.util.List;
-import org.hito.council.rule.WinningRule;
 import org.hito.council.rule.TieBreak;
+import org.hito.council.rule.WinningRule;
 import org.jspecify.annotations.Nullable;
 
 /**

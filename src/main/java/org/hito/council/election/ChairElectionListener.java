@@ -22,7 +22,8 @@ class ChairElectionListener {
     private final CommunityCalendar calendar;
     private final ChairCandidates candidates;
 
-    ChairElectionListener(RoundList rounds, GiveChair giveChair, CommunityCalendar calendar, ChairCandidates candidates) {
+    ChairElectionListener(
+            RoundList rounds, GiveChair giveChair, CommunityCalendar calendar, ChairCandidates candidates) {
         this.rounds = rounds;
         this.giveChair = giveChair;
         this.calendar = calendar;

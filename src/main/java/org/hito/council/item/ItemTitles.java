@@ -27,7 +27,10 @@ public class ItemTitles {
 
     /** All modules' title and line templates in one language. */
     private record Templates(
-            List<TextTemplate> frames, List<String> beginnings, List<String> earlierBeginnings, List<TextTemplate> lines) {}
+            List<TextTemplate> frames,
+            List<String> beginnings,
+            List<String> earlierBeginnings,
+            List<TextTemplate> lines) {}
 
     ItemTitles(List<TitleTemplates> composed) {
         this.composed = composed;
@@ -53,8 +56,8 @@ public class ItemTitles {
         }
         Locale language = LocaleContextHolder.getLocale();
         for (Locale kept : KEPT) {
-            String said =
-                    TextTemplate.translate(line, templates(kept).lines(), () -> templates(language).lines());
+            String said = TextTemplate.translate(
+                    line, templates(kept).lines(), () -> templates(language).lines());
             if (said != null) {
                 return said;
             }

@@ -30,7 +30,12 @@ class ActionItemAssignees {
     private final Bodies bodies;
 
     ActionItemAssignees(
-            DraftReaders readers, SessionReader sessions, SyncActionItems agreed, Team team, People people, Bodies bodies) {
+            DraftReaders readers,
+            SessionReader sessions,
+            SyncActionItems agreed,
+            Team team,
+            People people,
+            Bodies bodies) {
         this.readers = readers;
         this.sessions = sessions;
         this.agreed = agreed;

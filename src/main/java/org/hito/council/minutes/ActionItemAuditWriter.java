@@ -2,9 +2,9 @@ package org.hito.council.minutes;
 
 import java.time.Instant;
 import java.util.Objects;
-import org.hito.audit.AuditStream;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.springframework.stereotype.Component;
 
 /** Writes the audit entries of action items, in the stream of their body. */

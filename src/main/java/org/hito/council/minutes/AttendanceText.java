@@ -12,11 +12,11 @@ import org.hito.council.body.Position;
 import org.hito.council.minutes.MinutesText.Fact;
 import org.hito.council.minutes.MinutesText.Part;
 import org.hito.council.session.AttendanceMode;
+import org.hito.council.session.AttendancePeriod;
 import org.hito.council.session.Office;
 import org.hito.council.session.OfficerTerm;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionSeat;
-import org.hito.council.session.AttendancePeriod;
 import org.jspecify.annotations.Nullable;
 
 /** Writes who presided, who attended and for whom, who was absent and who was invited. */
@@ -93,7 +93,8 @@ final class AttendanceText {
         return attendancePeriod.mode() == AttendanceMode.SUBSTITUTE
                 ? words.message(
                         attendancePeriod.remote() ? "attended.for.remote" : "attended.for",
-                        words.name(attendancePeriod.represents() == null ? seat.holder() : attendancePeriod.represents()))
+                        words.name(
+                                attendancePeriod.represents() == null ? seat.holder() : attendancePeriod.represents()))
                 : words.message("attended." + attendancePeriod.mode());
     }
 
@@ -113,7 +114,8 @@ final class AttendanceText {
         return session.seats().stream()
                 .filter(seat -> seat.holder() != null && sources.excused().contains(seat.holder()) == excused)
                 .filter(seat -> excused
-                        ? seat.attendancePeriods().stream().noneMatch(it -> it.person().equals(seat.holder()))
+                        ? seat.attendancePeriods().stream()
+                                .noneMatch(it -> it.person().equals(seat.holder()))
                         : seat.attendancePeriods().isEmpty())
                 .map(seat -> words.message("seat", words.name(seat.holder()), seat.institution()));
     }

@@ -29,7 +29,12 @@ public class CommentOnDraft implements InputCommand<MinutesContext, DraftComment
     private final DraftAuditWriter auditLog;
     private final Clock clock;
 
-    CommentOnDraft(MinutesDraftService desk, CommentTable table, DraftReaders readers, DraftAuditWriter auditLog, Clock clock) {
+    CommentOnDraft(
+            MinutesDraftService desk,
+            CommentTable table,
+            DraftReaders readers,
+            DraftAuditWriter auditLog,
+            Clock clock) {
         this.desk = desk;
         this.table = table;
         this.readers = readers;

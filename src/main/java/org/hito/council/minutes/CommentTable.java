@@ -28,7 +28,11 @@ class CommentTable {
                         ON CONFLICT (minutes) DO UPDATE
                           SET until = excluded.until, shared_by = excluded.shared_by, shared_at = excluded.shared_at
                         """)
-                .params(commentPeriod.minutes(), Date.valueOf(commentPeriod.until()), commentPeriod.by(), Timestamp.from(commentPeriod.at()))
+                .params(
+                        commentPeriod.minutes(),
+                        Date.valueOf(commentPeriod.until()),
+                        commentPeriod.by(),
+                        Timestamp.from(commentPeriod.at()))
                 .update();
     }
 

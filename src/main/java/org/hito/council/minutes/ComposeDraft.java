@@ -44,7 +44,12 @@ class ComposeDraft {
                 .collect(Collectors.toSet());
         return new CanonicalText.Bilingual(
                 compose(record.es(), points, renamed, tasks, new MinutesFormatter(texts, OF_RECORD, calendar, names)),
-                compose(record.en(), points, renamed, tasks, new MinutesFormatter(texts, Locale.ENGLISH, calendar, names)));
+                compose(
+                        record.en(),
+                        points,
+                        renamed,
+                        tasks,
+                        new MinutesFormatter(texts, Locale.ENGLISH, calendar, names)));
     }
 
     /** Returns the generated title of an agenda item. */

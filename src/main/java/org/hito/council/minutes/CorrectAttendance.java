@@ -72,7 +72,9 @@ public class CorrectAttendance
     @Override
     public Permission precondition(MinutesContext context) {
         return desk.editable(context)
-                .unless(context.minutes().session() == null, () -> new StateConflict("problem.minutes-without-session"));
+                .unless(
+                        context.minutes().session() == null,
+                        () -> new StateConflict("problem.minutes-without-session"));
     }
 
     @Override

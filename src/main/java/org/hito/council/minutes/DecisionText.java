@@ -12,11 +12,11 @@ import org.hito.council.round.PresenceQuorum;
 import org.hito.council.round.Round;
 import org.hito.council.rule.Choice;
 import org.hito.council.rule.ChoiceCount;
-import org.hito.council.rule.WinningRule;
 import org.hito.council.rule.Outcome;
 import org.hito.council.rule.RuleMessage;
 import org.hito.council.rule.Tally;
 import org.hito.council.rule.Vote;
+import org.hito.council.rule.WinningRule;
 import org.hito.initiative.Phase;
 
 /** Writes the outcome of a vote as one paragraph: the decision with its count, then the numbers that the rule required. */
@@ -41,8 +41,8 @@ final class DecisionText {
             sentences.add(reason("council.choice.withdrawn", choice.choice().names(choice.withdrawn())));
         }
         if (round.secret()) {
-            sentences.add(
-                    words.message(PointVotes.remainsSealed(round) && tally.cast() > 0 ? "ballot.destroyed" : "ballot.secret"));
+            sentences.add(words.message(
+                    PointVotes.remainsSealed(round) && tally.cast() > 0 ? "ballot.destroyed" : "ballot.secret"));
         }
         if (tally.seats() > 0) {
             sentences.add(words.count(
@@ -64,7 +64,8 @@ final class DecisionText {
             sentences.add(words.message("closed-by-chair"));
         }
         if (round.end().grounds() != null) {
-            sentences.add(words.message("grounds", MinutesFormatter.sentence(round.end().grounds())));
+            sentences.add(words.message(
+                    "grounds", MinutesFormatter.sentence(round.end().grounds())));
         }
         Phase phase = round.item().phase();
         if (round.item().kind() == ItemKind.MILESTONE

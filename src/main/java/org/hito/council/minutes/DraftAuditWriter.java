@@ -1,9 +1,9 @@
 package org.hito.council.minutes;
 
 import java.time.LocalDate;
-import org.hito.audit.AuditStream;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.springframework.stereotype.Component;
 
 /** Writes the audit entries for sharing and commenting on draft minutes. */

@@ -119,7 +119,8 @@ class DraftMinutes {
     }
 
     private MinutesText write(MinutesSources sources, int number, Locale language) {
-        return new SessionMinutes(sources, new MinutesFormatter(texts, language, calendar, sources.names())).write(number);
+        return new SessionMinutes(sources, new MinutesFormatter(texts, language, calendar, sources.names()))
+                .write(number);
     }
 
     /** Returns the person who presided or, if nobody did, the holder of the chair. */

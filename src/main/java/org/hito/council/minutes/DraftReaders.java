@@ -7,9 +7,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Seat;
+import org.hito.council.session.AttendancePeriod;
 import org.hito.council.session.SessionReader;
 import org.hito.council.session.SessionSeat;
-import org.hito.council.session.AttendancePeriod;
 import org.springframework.stereotype.Component;
 
 /** Finds the people who are asked to comment on draft minutes: the session's attendees and the body's current members. */
@@ -29,7 +29,9 @@ public class DraftReaders {
                 ? List.of()
                 : sessions.of(minutes.session()).seats();
         return Stream.concat(
-                        attendance.stream().flatMap(it -> it.attendancePeriods().stream()).map(AttendancePeriod::person),
+                        attendance.stream()
+                                .flatMap(it -> it.attendancePeriods().stream())
+                                .map(AttendancePeriod::person),
                         bodies.seats(minutes.body()).stream().map(Seat::holder).flatMap(Stream::ofNullable))
                 .collect(Collectors.toUnmodifiableSet());
     }

@@ -44,7 +44,8 @@ import org.springframework.http.HttpStatus;
         status = HttpStatus.CREATED,
         optionalBody = true,
         errors = CommandRoute.Errors.ALL)
-public class DraftWrittenVoteMinutes implements InputCommand<Round, WrittenVoteMinutesRequest, MinutesId>, SubjectLoader<Round> {
+public class DraftWrittenVoteMinutes
+        implements InputCommand<Round, WrittenVoteMinutesRequest, MinutesId>, SubjectLoader<Round> {
 
     private final RoundAccess rounds;
     private final WrittenVotes votes;

@@ -160,7 +160,8 @@ public class EditMinutesPoint
     @Override
     public FormPrefill prefill(MinutesContext context) {
         DraftPoint point = desk.point(context);
-        ObjectNode data = json.createObjectNode().put("title", desk.localisedTitle(point, LocaleContextHolder.getLocale()));
+        ObjectNode data =
+                json.createObjectNode().put("title", desk.localisedTitle(point, LocaleContextHolder.getLocale()));
         if (point.wording() != null) {
             data.put("discussed", point.wording().discussed());
             if (!point.wording().recommendations().isEmpty()) {

@@ -66,7 +66,8 @@ final class FollowUpSection {
                 .findFirst();
     }
 
-    private static List<String> row(String text, String kind, int point, String owner, LocalDate due, MinutesFormatter words) {
+    private static List<String> row(
+            String text, String kind, int point, String owner, LocalDate due, MinutesFormatter words) {
         return List.of(
                 MinutesFormatter.line(text),
                 words.message("follow-up." + kind),

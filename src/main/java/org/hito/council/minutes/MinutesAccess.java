@@ -54,7 +54,8 @@ public class MinutesAccess {
     }
 
     public Minutes visible(UUID id) {
-        return asOfReader.readExisting("council_minutes", "id", id, () -> asOfReader.ifReadableNow(() -> requireVisible(load(id))));
+        return asOfReader.readExisting(
+                "council_minutes", "id", id, () -> asOfReader.ifReadableNow(() -> requireVisible(load(id))));
     }
 
     private Minutes load(UUID id) {

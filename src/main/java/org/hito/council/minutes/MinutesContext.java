@@ -26,7 +26,9 @@ public record MinutesContext(Minutes minutes, MinutesSignerRoles standing, Targe
 
     Permission statusIs(MinutesStatus required) {
         return Permission.granted()
-                .unless(minutes.status() != required, () -> new StateConflict("problem.minutes-are." + minutes.status()));
+                .unless(
+                        minutes.status() != required,
+                        () -> new StateConflict("problem.minutes-are." + minutes.status()));
     }
 
     @Component

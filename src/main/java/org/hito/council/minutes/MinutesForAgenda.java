@@ -9,8 +9,8 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.hito.council.item.Item;
-import org.hito.council.item.ItemKind;
 import org.hito.council.item.ItemDocument;
+import org.hito.council.item.ItemKind;
 import org.hito.council.item.Question;
 import org.hito.council.round.OpenItem;
 import org.hito.council.session.MinutesAwaitingApproval;
@@ -95,7 +95,8 @@ class MinutesForAgenda implements MinutesAwaitingApproval {
                         1,
                         words.title(drafted.number()),
                         words.text(),
-                        List.of(new ItemDocument(drafted.spanish().title(), "/minutes/" + drafted.id(), drafted.digest())),
+                        List.of(new ItemDocument(
+                                drafted.spanish().title(), "/minutes/" + drafted.id(), drafted.digest())),
                         List.of(),
                         secretary)
                 .atSessions());

@@ -52,6 +52,8 @@ public class MinutesOfVote {
                     .orElse(null);
         }
         Round round = rounds.get(id);
-        return commands.permits(DraftWrittenVoteMinutes.class, round) ? new MinutesReference(null, "/minutes#votes-title") : null;
+        return commands.permits(DraftWrittenVoteMinutes.class, round)
+                ? new MinutesReference(null, "/minutes#votes-title")
+                : null;
     }
 }

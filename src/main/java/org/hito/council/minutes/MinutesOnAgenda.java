@@ -26,7 +26,9 @@ class MinutesOnAgenda {
     /** Whether the person who chaired may approve the minutes alone. */
     Permission alone(Minutes minutes) {
         return Permission.granted()
-                .unless(ahead(minutes), it -> new StateConflict("problem.minutes-on-agenda", dateFormatter.day(it.planned())));
+                .unless(
+                        ahead(minutes),
+                        it -> new StateConflict("problem.minutes-on-agenda", dateFormatter.day(it.planned())));
     }
 
     /** Whether the text may be changed. It may not while the body votes on it. */

@@ -28,7 +28,10 @@ class MinutesProofs {
                 .flatMap(it -> history.find(stream, it.event(), "digest", minutes.digest()).stream())
                 .findFirst()
                 .or(() -> history.find(
-                        stream, MinutesAuditWriter.DRAFTED, "minutes", minutes.id().toString()))
+                        stream,
+                        MinutesAuditWriter.DRAFTED,
+                        "minutes",
+                        minutes.id().toString()))
                 .map(HistoryEntry::hash)
                 .orElse(null);
     }

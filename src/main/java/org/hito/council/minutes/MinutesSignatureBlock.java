@@ -30,11 +30,16 @@ public record MinutesSignatureBlock(String standing, List<Signed> signatures, Li
 
     /** @param ahead the body approves them at its next session */
     static MinutesSignatureBlock of(
-            Minutes minutes, boolean ahead, @Nullable String entryHash, @Nullable String checkpoint, MinutesFormatter words) {
+            Minutes minutes,
+            boolean ahead,
+            @Nullable String entryHash,
+            @Nullable String checkpoint,
+            MinutesFormatter words) {
         List<Fact> proofs = new ArrayList<>();
         proofs.add(new Fact(words.message("proof.digest"), minutes.digest()));
         proofs.add(new Fact(words.message("proof.entry"), entryHash == null ? words.message("proof.none") : entryHash));
-        proofs.add(new Fact(words.message("proof.checkpoint"), checkpoint == null ? words.message("proof.later") : checkpoint));
+        proofs.add(new Fact(
+                words.message("proof.checkpoint"), checkpoint == null ? words.message("proof.later") : checkpoint));
         return new MinutesSignatureBlock(
                 standing(minutes, ahead, words),
                 List.of(signed(minutes, SignsAs.CHAIR, words), signed(minutes, SignsAs.SECRETARY, words)),
@@ -51,7 +56,9 @@ public record MinutesSignatureBlock(String standing, List<Signed> signatures, Li
                 : words.message("standing.carried", words.moment(approval.at()));
         boolean signed = minutes.signatures().size() == SignsAs.values().length;
         return approved + " "
-                + (signed ? words.message("standing.signed") : words.message("standing.unsigned", missing(minutes, words)));
+                + (signed
+                        ? words.message("standing.signed")
+                        : words.message("standing.unsigned", missing(minutes, words)));
     }
 
     private static String missing(Minutes minutes, MinutesFormatter words) {

@@ -22,11 +22,11 @@ import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
 import org.hito.council.session.AgendaPoint;
 import org.hito.council.session.Apology;
+import org.hito.council.session.AttendancePeriod;
 import org.hito.council.session.GuestsAndApologies;
-import org.hito.council.session.SessionTexts;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionRemark;
-import org.hito.council.session.AttendancePeriod;
+import org.hito.council.session.SessionTexts;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.initiative.Initiative;
@@ -99,7 +99,9 @@ class MinutesSourceLoader {
                 conditions,
                 names(session, voted, conditions, phoned, told),
                 guestsAndApologies.guests(session.id()),
-                guestsAndApologies.apologies(session.id()).stream().map(Apology::person).collect(Collectors.toSet()),
+                guestsAndApologies.apologies(session.id()).stream()
+                        .map(Apology::person)
+                        .collect(Collectors.toSet()),
                 approvals(items.keySet()),
                 phoned,
                 memberships.of(session),
@@ -149,7 +151,8 @@ class MinutesSourceLoader {
             Map<UUID, List<Step>> told) {
         Set<UUID> ids = new HashSet<>(List.of(session.convenedBy(), session.secretary()));
         session.seats().forEach(seat -> Stream.concat(
-                        Stream.ofNullable(seat.holder()), seat.attendancePeriods().stream().map(AttendancePeriod::person))
+                        Stream.ofNullable(seat.holder()),
+                        seat.attendancePeriods().stream().map(AttendancePeriod::person))
                 .forEach(ids::add));
         session.seats().stream()
                 .flatMap(it -> it.attendancePeriods().stream())

@@ -19,8 +19,8 @@ import org.hito.council.round.Round;
 import org.hito.council.rule.RuleMessage;
 import org.hito.council.session.AgendaPoint;
 import org.hito.council.session.Guest;
-import org.hito.council.session.SessionTexts;
 import org.hito.council.session.Session;
+import org.hito.council.session.SessionTexts;
 import org.jspecify.annotations.Nullable;
 
 /**

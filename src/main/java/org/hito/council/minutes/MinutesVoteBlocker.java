@@ -18,7 +18,8 @@ public class MinutesVoteBlocker {
     private final MinutesDraftService drafts;
     private final MessageSource texts;
 
-    MinutesVoteBlocker(MinutesApprovalTable points, MinutesList minutes, MinutesDraftService drafts, MessageSource texts) {
+    MinutesVoteBlocker(
+            MinutesApprovalTable points, MinutesList minutes, MinutesDraftService drafts, MessageSource texts) {
         this.points = points;
         this.minutes = minutes;
         this.drafts = drafts;

@@ -26,7 +26,11 @@ class MinutesVoteListener {
     private final AgendaItems items;
 
     MinutesVoteListener(
-            MinutesApprovalTable points, ApproveMinutes approve, VoteRemarksAsComments remarks, RoundList rounds, AgendaItems items) {
+            MinutesApprovalTable points,
+            ApproveMinutes approve,
+            VoteRemarksAsComments remarks,
+            RoundList rounds,
+            AgendaItems items) {
         this.points = points;
         this.approve = approve;
         this.remarks = remarks;

@@ -34,8 +34,9 @@ final class PointMinutes {
 
     List<Part> write() {
         if (point.status() == AgendaStatus.WAITING || point.status() == AgendaStatus.LEFT_OUT) {
-            String grounds =
-                    point.grounds() == null ? "" : " " + words.message("grounds", MinutesFormatter.sentence(point.grounds()));
+            String grounds = point.grounds() == null
+                    ? ""
+                    : " " + words.message("grounds", MinutesFormatter.sentence(point.grounds()));
             return List.of(opening(Stream.concat(
                             Stream.of(words.message("left-out") + grounds),
                             sources.round(point).stream()
@@ -83,8 +84,8 @@ final class PointMinutes {
                 .filter(it -> !point.title().contains(it))
                 .ifPresent(it -> sentences.add(words.message("summary.initiative", it)));
         if (point.slot().presenter() != null) {
-            sentences.add(
-                    MinutesFormatter.sentence(words.message("summary.presenter", point.slot().presenter())));
+            sentences.add(MinutesFormatter.sentence(
+                    words.message("summary.presenter", point.slot().presenter())));
         }
         if (item.submission() > 1) {
             sentences.add(words.count("summary.resubmitted", item.submission() - 1));

@@ -191,6 +191,10 @@ final class PointVotes {
     private String objection(ShownHand hand) {
         return hand.objection() == null || hand.objectedAt() == null
                 ? ""
-                : " " + words.message("hand.objection", words.hour(hand.objectedAt()), MinutesFormatter.line(hand.objection()));
+                : " "
+                        + words.message(
+                                "hand.objection",
+                                words.hour(hand.objectedAt()),
+                                MinutesFormatter.line(hand.objection()));
     }
 }

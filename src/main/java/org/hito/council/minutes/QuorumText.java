@@ -10,10 +10,10 @@ import java.util.stream.Stream;
 import org.hito.council.minutes.MinutesText.Part;
 import org.hito.council.round.Round;
 import org.hito.council.rule.VoteCall;
+import org.hito.council.session.AttendancePeriod;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionMode;
 import org.hito.council.session.SessionSeat;
-import org.hito.council.session.AttendancePeriod;
 
 /** Writes the verification of the quorum, with the statements that a session with online participants needs. */
 final class QuorumText {
@@ -40,7 +40,9 @@ final class QuorumText {
         if (session.mode() == SessionMode.REMOTE || stays().anyMatch(AttendancePeriod::remote)) {
             String identity = words.message("remote.identity");
             lines.add(
-                    advisory ? identity : words.message(lasted() ? "remote.quorum" : "remote.no-quorum") + " " + identity);
+                    advisory
+                            ? identity
+                            : words.message(lasted() ? "remote.quorum" : "remote.no-quorum") + " " + identity);
         }
         return words.section(advisory ? "roll-call" : "quorum", lines).as(MinutesText.Section.QUORUM);
     }
@@ -49,9 +51,12 @@ final class QuorumText {
         List<SessionSeat> seats = session.seats();
         return words.count(
                 "quorum.advisory",
-                (int) seats.stream().filter(it -> !it.attendancePeriods().isEmpty()).count(),
                 (int) seats.stream()
-                        .filter(it -> it.holder() != null || !it.attendancePeriods().isEmpty())
+                        .filter(it -> !it.attendancePeriods().isEmpty())
+                        .count(),
+                (int) seats.stream()
+                        .filter(it ->
+                                it.holder() != null || !it.attendancePeriods().isEmpty())
                         .count());
     }
 

@@ -30,7 +30,9 @@ public class ReportActionItem {
     /** Checks only the status; the task list checks who the assignee is. */
     Permission permission(ActionItem task) {
         return Permission.granted()
-                .unless(task.status() != AgreedStatus.OPEN, () -> StateConflict.harmless("problem.agreed-task-settled"));
+                .unless(
+                        task.status() != AgreedStatus.OPEN,
+                        () -> StateConflict.harmless("problem.agreed-task-settled"));
     }
 
     /** Loads an action item for its task, without an access check. */

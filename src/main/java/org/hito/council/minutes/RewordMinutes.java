@@ -29,7 +29,8 @@ class RewordMinutes {
      * @param told further data for the audit entry
      */
     @Transactional(propagation = Propagation.MANDATORY)
-    public void execute(Minutes minutes, CanonicalText.Bilingual text, Change change, Map<String, @Nullable Object> told) {
+    public void execute(
+            Minutes minutes, CanonicalText.Bilingual text, Change change, Map<String, @Nullable Object> told) {
         String digest = canonical.digest(text.es());
         table.reword(minutes.id(), text, digest);
         auditLog.reworded(minutes, change, told, digest, canonical.digest(text.en()));

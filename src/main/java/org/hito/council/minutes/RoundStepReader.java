@@ -43,8 +43,7 @@ class RoundStepReader {
 
     List<Step> of(Round round) {
         Item item = round.item();
-        AuditStream stream =
-                AuditStream.initiativeOrBody(item.initiative(), item.body());
+        AuditStream stream = AuditStream.initiativeOrBody(item.initiative(), item.body());
         HistoryQuery query = new HistoryQuery(stream, null, "council.", round.openedAt(), null, false);
         return PageOf.all(after -> history.page(query, after, PageLimit.MAX))
                 .flatMap(it -> step(it, round).stream())

@@ -67,8 +67,11 @@ final class SessionMinutes {
                         words.fact("date", words.message("from-to", words.day(began), words.hour(began), endTime())),
                         words.fact("place", words.message("place." + mode(), MinutesFormatter.line(session.place()))),
                         words.fact(
-                                "convened", startedEarly() ? convened + " " + words.message("convened.early") : convened),
-                        words.fact("notice", MinutesFormatter.sentence(sources.own().notice(session.notice(), words.locale())))),
+                                "convened",
+                                startedEarly() ? convened + " " + words.message("convened.early") : convened),
+                        words.fact(
+                                "notice",
+                                MinutesFormatter.sentence(sources.own().notice(session.notice(), words.locale())))),
                 List.of(),
                 null);
     }
@@ -118,6 +121,7 @@ final class SessionMinutes {
         boolean complete = session.agenda().stream().allMatch(it -> it.status() == AgendaStatus.DECIDED);
         return words.section(
                 "end",
-                List.of(words.message(complete ? "end.complete" : "end.incomplete", words.hour(ended), words.day(ended))));
+                List.of(words.message(
+                        complete ? "end.complete" : "end.incomplete", words.hour(ended), words.day(ended))));
     }
 }

@@ -10,9 +10,9 @@ import org.hito.command.InputCommand;
 import org.hito.command.None;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
-import org.hito.identity.PasswordConfirmation;
 import org.hito.identity.IdentityCheck;
 import org.hito.identity.IdentityChecks;
+import org.hito.identity.PasswordConfirmation;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
@@ -39,7 +39,8 @@ import org.springframework.transaction.support.TransactionTemplate;
         may = "sign",
         customPage = true,
         transactional = false)
-public class SignMinutes implements InputCommand<MinutesContext, MinutesSignatureRequest, None>, SubjectLoader<MinutesContext> {
+public class SignMinutes
+        implements InputCommand<MinutesContext, MinutesSignatureRequest, None>, SubjectLoader<MinutesContext> {
 
     private static final int MAX_PASSWORD = 200;
     private static final int MAX_STATEMENT = 500;

@@ -27,7 +27,12 @@ public class SyncActionItems {
     private final CurrentUser currentUser;
     private final Clock clock;
 
-    SyncActionItems(ActionItemTable table, ActionItemAuditWriter auditLog, Processes processes, CurrentUser currentUser, Clock clock) {
+    SyncActionItems(
+            ActionItemTable table,
+            ActionItemAuditWriter auditLog,
+            Processes processes,
+            CurrentUser currentUser,
+            Clock clock) {
         this.table = table;
         this.auditLog = auditLog;
         this.processes = processes;

@@ -86,7 +86,8 @@ final class VoteStatements {
             return Stream.of(words.message("seat.vacated", seat.institution()));
         }
         return Stream.ofNullable(seat.predecessor())
-                .map(it -> words.message("seat.replaced", seat.institution(), words.name(it), words.name(seat.holder())));
+                .map(it ->
+                        words.message("seat.replaced", seat.institution(), words.name(it), words.name(seat.holder())));
     }
 
     private Stream<String> conflicts(RollSeat seat) {
@@ -118,7 +119,11 @@ final class VoteStatements {
                         ruling.upheld() ? "claim.upheld" : "claim.dismissed",
                         words.name(ruling.by()),
                         MinutesFormatter.sentence(ruling.reasons()));
-        return words.message("claim", words.name(claim.claimedBy()), seat.institution(), MinutesFormatter.sentence(claim.grounds()))
+        return words.message(
+                        "claim",
+                        words.name(claim.claimedBy()),
+                        seat.institution(),
+                        MinutesFormatter.sentence(claim.grounds()))
                 + " " + result;
     }
 
@@ -169,7 +174,8 @@ final class VoteStatements {
     }
 
     private String describe(Condition condition) {
-        return words.message("proposed.condition", MinutesFormatter.sentence(condition.text()), words.day(condition.due()));
+        return words.message(
+                "proposed.condition", MinutesFormatter.sentence(condition.text()), words.day(condition.due()));
     }
 
     private Stream<Ballot> ballots() {
@@ -184,9 +190,12 @@ final class VoteStatements {
     private Stream<String> named(String key, Predicate<RollSeat> seats, String detail) {
         List<String> names = round.roll().stream()
                 .filter(seats)
-                .map(it ->
-                        sources.phoned(round, it).isPresent() ? words.message("phoned", voters.name(it)) : voters.name(it))
+                .map(it -> sources.phoned(round, it).isPresent()
+                        ? words.message("phoned", voters.name(it))
+                        : voters.name(it))
                 .toList();
-        return names.isEmpty() ? Stream.empty() : Stream.of(words.message(key, names.size(), words.list(names), detail));
+        return names.isEmpty()
+                ? Stream.empty()
+                : Stream.of(words.message(key, names.size(), words.list(names), detail));
     }
 }

@@ -84,8 +84,8 @@ record VotingLog(MinutesSources sources, MinutesFormatter words) {
                 .toList();
         return rows.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        new Part(3, words.message("steps"), List.of(), List.of(), words.table(rows, "moment", "possible")));
+                : Optional.of(new Part(
+                        3, words.message("steps"), List.of(), List.of(), words.table(rows, "moment", "possible")));
     }
 
     private Part rule(Round round) {

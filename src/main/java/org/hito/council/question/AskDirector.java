@@ -2,9 +2,9 @@ package org.hito.council.question;
 
 import java.util.List;
 import java.util.UUID;
-import org.hito.audit.AuditStream;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.hito.command.ApiView;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
@@ -26,7 +26,8 @@ import org.hito.platform.StateConflict;
         may = "ask",
         notice = "council.question.asked")
 class AskDirector
-        implements InputCommand<RoundContext, QuestionTextRequest, None>, ApiView<RoundContext, List<QuestionsOfItem.AskedQuestion>> {
+        implements InputCommand<RoundContext, QuestionTextRequest, None>,
+                ApiView<RoundContext, List<QuestionsOfItem.AskedQuestion>> {
 
     private final QuestionTable table;
     private final AuditLog auditLog;
@@ -73,8 +74,7 @@ class AskDirector
 
     static AuditEntry entry(Item item, String event, MemberQuestion question) {
         UUID initiative = item.initiative();
-        return AuditEntry.of(
-                        AuditStream.initiativeOrBody(initiative, item.body()), event)
+        return AuditEntry.of(AuditStream.initiativeOrBody(initiative, item.body()), event)
                 .with("item", item.id().toString())
                 .with("title", item.title())
                 .with("question", question.id().toString());

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Set;
 import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
+import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
-import org.hito.audit.record.AuditedRows;
 import org.springframework.stereotype.Component;
 
 /** Declares the questions that members put to the director, and the answers. Every vote on the item shows them. */

@@ -27,7 +27,8 @@ public class AdjournRound implements InputCommand<RoundContext, ReasonAndDateReq
     private final CouncilAuditWriter auditLog;
     private final ApplicationEventPublisher events;
 
-    AdjournRound(RoundWriter writer, RoundProcess token, CouncilAuditWriter auditLog, ApplicationEventPublisher events) {
+    AdjournRound(
+            RoundWriter writer, RoundProcess token, CouncilAuditWriter auditLog, ApplicationEventPublisher events) {
         this.writer = writer;
         this.token = token;
         this.auditLog = auditLog;

@@ -126,7 +126,9 @@ public class CastBallot {
     /** Casts a ballot from a seat's task, which the caller completes. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void byTask(UUID item, BallotContent ballotContent) {
-        cast(permitted(rounds.lockLast(item).orElseThrow(() -> new NotFound("problem.round-not-found"))), ballotContent);
+        cast(
+                permitted(rounds.lockLast(item).orElseThrow(() -> new NotFound("problem.round-not-found"))),
+                ballotContent);
     }
 
     private RoundContext permitted(Round locked) {

@@ -8,8 +8,8 @@ import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.Irreversible;
 import org.hito.command.None;
-import org.hito.command.Redirect;
 import org.hito.command.ReasonRequest;
+import org.hito.command.Redirect;
 import org.hito.council.rule.Outcome;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
@@ -67,7 +67,9 @@ public class CloseRound implements InputCommand<RoundContext, ReasonRequest, Non
     public Permission precondition(RoundContext context) {
         Round round = context.round();
         return context.whileOpen()
-                .unless(round.secret() && !round.call().inSession(), () -> new StateConflict("problem.secret-vote-runs"));
+                .unless(
+                        round.secret() && !round.call().inSession(),
+                        () -> new StateConflict("problem.secret-vote-runs"));
     }
 
     @Override

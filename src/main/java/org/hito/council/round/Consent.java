@@ -31,7 +31,12 @@ public class Consent {
     private final SessionLookup session;
     private final WorkingDays days;
 
-    Consent(RoundWriter writer, RoundProcess token, CouncilAuditWriter auditLog, SessionLookup session, WorkingDays days) {
+    Consent(
+            RoundWriter writer,
+            RoundProcess token,
+            CouncilAuditWriter auditLog,
+            SessionLookup session,
+            WorkingDays days) {
         this.writer = writer;
         this.token = token;
         this.auditLog = auditLog;

@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
-import org.hito.audit.AuditStream;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.hito.council.item.Item;
 import org.hito.council.item.LapseConsequence;
 import org.hito.council.item.SubmittedDocuments;
@@ -18,8 +18,8 @@ import org.hito.council.round.CastBallot.BallotContent;
 import org.hito.council.rule.Choice;
 import org.hito.council.rule.ChoiceCount;
 import org.hito.council.rule.Outcome;
-import org.hito.council.rule.RuleMessage;
 import org.hito.council.rule.RuleFields;
+import org.hito.council.rule.RuleMessage;
 import org.hito.council.rule.Tally;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
@@ -93,7 +93,9 @@ public class CouncilAuditWriter {
 
     void opened(Round round) {
         AuditEntry entry = of(round, "council.round-opened")
-                .with("roll", round.roll().stream().map(CouncilAuditWriter::seat).toList())
+                .with(
+                        "roll",
+                        round.roll().stream().map(CouncilAuditWriter::seat).toList())
                 .with(
                         "sectors",
                         round.roll().stream()
@@ -225,7 +227,8 @@ public class CouncilAuditWriter {
     }
 
     public void ruled(Round round, RollSeat seat, RecusalClaim claim, RecusalClaim.Ruling ruling) {
-        AuditEntry entry = withHolder(round, seat, ruling.upheld() ? "council.recusal-upheld" : "council.recusal-dismissed")
+        AuditEntry entry = withHolder(
+                        round, seat, ruling.upheld() ? "council.recusal-upheld" : "council.recusal-dismissed")
                 .with("claim", claim.id().toString())
                 .with("reasons", ruling.reasons());
         auditLog.record(ruling.upheld() ? withdrawn(round, seat, entry) : entry);
@@ -421,8 +424,7 @@ public class CouncilAuditWriter {
 
     private static AuditEntry of(Item item, String event) {
         UUID initiative = item.initiative();
-        return AuditEntry.of(
-                AuditStream.initiativeOrBody(initiative, item.body()), event);
+        return AuditEntry.of(AuditStream.initiativeOrBody(initiative, item.body()), event);
     }
 
     private static Map<String, @Nullable Object> seat(RollSeat seat) {
@@ -453,7 +455,8 @@ public class CouncilAuditWriter {
     /** Stores the page's sentences as message keys and arguments, so that they can be read in either language. */
     private static List<Map<String, Object>> sentences(List<RuleMessage> reasons) {
         return reasons.stream()
-                .map(ruleMessage -> Map.<String, Object>of("key", ruleMessage.key(), "arguments", ruleMessage.arguments()))
+                .map(ruleMessage ->
+                        Map.<String, Object>of("key", ruleMessage.key(), "arguments", ruleMessage.arguments()))
                 .toList();
     }
 

@@ -28,9 +28,10 @@ public class LatestRoundQueries {
 
         /** The people who may vote, by seat. */
         public Map<UUID, List<UUID>> voters() {
-            return roll.stream().collect(Collectors.toMap(SeatVoters::seat, it -> Stream.of(it.holder(), it.substitute())
-                    .flatMap(Stream::ofNullable)
-                    .toList()));
+            return roll.stream()
+                    .collect(Collectors.toMap(SeatVoters::seat, it -> Stream.of(it.holder(), it.substitute())
+                            .flatMap(Stream::ofNullable)
+                            .toList()));
         }
     }
 

@@ -10,8 +10,8 @@ import org.hito.council.body.Body;
 import org.hito.council.body.BodyTable;
 import org.hito.council.body.Seat;
 import org.hito.council.item.Item;
-import org.hito.council.rule.VoteCall;
 import org.hito.council.rule.CouncilRule;
+import org.hito.council.rule.VoteCall;
 import org.hito.initiative.FirmsOfCluster;
 import org.hito.initiative.KnownFirms;
 import org.hito.platform.CommunityCalendar;
@@ -97,7 +97,8 @@ public class OpenRound {
                 before.map(Round::number).orElse(0) + 1,
                 rule,
                 body.ruleVersion(),
-                new VoteCall(inSession, before.filter(Round::isFollowedBySecondCall).isPresent()),
+                new VoteCall(
+                        inSession, before.filter(Round::isFollowedBySecondCall).isPresent()),
                 item.text(),
                 goesOn.map(OpenRound::justAfter).orElse(now),
                 goesOn.map(Round::deadline).orElseGet(() -> days.endOfWorkingDay(rule.workingDaysOpen(), now)),

@@ -47,7 +47,12 @@ class PostponedVotes {
     private final Clock clock;
 
     PostponedVotes(
-            JdbcClient jdbc, RoundTable rounds, RoundProcess token, EndRound endRound, CouncilAuditWriter auditLog, Clock clock) {
+            JdbcClient jdbc,
+            RoundTable rounds,
+            RoundProcess token,
+            EndRound endRound,
+            CouncilAuditWriter auditLog,
+            Clock clock) {
         this.jdbc = jdbc;
         this.rounds = rounds;
         this.token = token;

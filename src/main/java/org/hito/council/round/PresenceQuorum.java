@@ -3,9 +3,9 @@ package org.hito.council.round;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Predicate;
-import org.hito.council.rule.VoteCall;
 import org.hito.council.rule.RuleMessage;
 import org.hito.council.rule.Tally;
+import org.hito.council.rule.VoteCall;
 
 /**
  * Counts the seats that are present, in person or online, while a session votes. An agenda item is decided only if both the
@@ -17,7 +17,9 @@ public final class PresenceQuorum {
 
     /** Counts the seats that may vote and are present; in a written vote, those that voted. */
     public static int of(Round round) {
-        return round.call().inSession() ? countPresent(round.roll()) : round.tally().present();
+        return round.call().inSession()
+                ? countPresent(round.roll())
+                : round.tally().present();
     }
 
     /** Replaces who is present in this copy of the round, for a corrected attendance. Nothing is stored. */

@@ -28,7 +28,8 @@ final class RecusalArbiters {
         // The chair rules even if a predecessor cast the seat's ballot.
         return uninvolved.stream()
                 .flatMap(seat -> Stream.ofNullable(seat.holderToday())
-                        .filter(it -> sessionPresence == null ? seat.chairsToday() : it.equals(sessionPresence.chair())))
+                        .filter(it ->
+                                sessionPresence == null ? seat.chairsToday() : it.equals(sessionPresence.chair())))
                 .filter(it -> round.isImpartial(it) && !it.equals(claimant) && !concerned.isOf(it))
                 .findFirst()
                 .or(() -> firstVoter(uninvolved.stream().filter(RollSeat::mayVote), sessionPresence));
@@ -39,8 +40,8 @@ final class RecusalArbiters {
             return seats.filter(RollSeat::holderSits).findFirst().map(RollSeat::holder);
         }
         return seats.filter(RollSeat::attending)
-                .flatMap(seat ->
-                        Stream.ofNullable(sessionPresence.sitting().get(seat.seat())).filter(seat::admits))
+                .flatMap(seat -> Stream.ofNullable(sessionPresence.sitting().get(seat.seat()))
+                        .filter(seat::admits))
                 .min(Comparator.comparing(person -> !person.equals(sessionPresence.chair())));
     }
 }

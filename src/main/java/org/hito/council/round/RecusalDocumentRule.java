@@ -18,7 +18,8 @@ class RecusalDocumentRule implements DocumentReadRule {
 
     @Override
     public void check(DocumentView document, Sight sight) {
-        if (sight == Sight.BODY && access.restrictedDocuments(document.initiative()).cover(document.uploadedAt())) {
+        if (sight == Sight.BODY
+                && access.restrictedDocuments(document.initiative()).cover(document.uploadedAt())) {
             throw new NotAllowed("problem.recused");
         }
     }

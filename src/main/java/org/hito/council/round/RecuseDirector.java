@@ -17,7 +17,12 @@ public class RecuseDirector {
     private final CouncilAuditWriter auditLog;
     private final Clock clock;
 
-    RecuseDirector(RoundsOfInitiative rounds, RoundWriter writer, RecusalFollowUp recusalFollowUp, CouncilAuditWriter auditLog, Clock clock) {
+    RecuseDirector(
+            RoundsOfInitiative rounds,
+            RoundWriter writer,
+            RecusalFollowUp recusalFollowUp,
+            CouncilAuditWriter auditLog,
+            Clock clock) {
         this.rounds = rounds;
         this.writer = writer;
         this.recusalFollowUp = recusalFollowUp;

@@ -59,7 +59,9 @@ public class ReopenDecision implements InputCommand<RoundContext, ReasonRequest,
         Item item = round.item();
         Permission permission = context.whileActive()
                 .unless(item.kind() == ItemKind.YEAR, () -> new StateConflict("problem.year-not-reopened-here"))
-                .unless(item.kind() != ItemKind.STRATEGIC, () -> new StateConflict("problem.milestone-not-reopened-here"))
+                .unless(
+                        item.kind() != ItemKind.STRATEGIC,
+                        () -> new StateConflict("problem.milestone-not-reopened-here"))
                 .unless(
                         finalDecisions.stream().anyMatch(it -> it.isFinal(item)),
                         () -> new StateConflict("problem.decision-is-final"))

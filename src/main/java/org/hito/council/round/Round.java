@@ -18,7 +18,6 @@ import org.hito.council.item.Item;
 import org.hito.council.round.Ballot.Way;
 import org.hito.council.round.CastBallot.BallotContent;
 import org.hito.council.rule.BallotsShown;
-import org.hito.council.rule.VoteCall;
 import org.hito.council.rule.Choice;
 import org.hito.council.rule.ChoiceCount;
 import org.hito.council.rule.ChoicePolicy;
@@ -30,6 +29,7 @@ import org.hito.council.rule.SecretCount;
 import org.hito.council.rule.Tally;
 import org.hito.council.rule.TallyPolicy;
 import org.hito.council.rule.Vote;
+import org.hito.council.rule.VoteCall;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
@@ -146,7 +146,8 @@ public final class Round {
                 castAt,
                 before == null ? null : now,
                 null)));
-        return new Cast(after, before == null, before == null || before.hasContent(ballotContent) ? null : before, true);
+        return new Cast(
+                after, before == null, before == null || before.hasContent(ballotContent) ? null : before, true);
     }
 
     /** Permission to vote. Of holder and substitute, only the one who voted first may change the ballot. */
@@ -386,7 +387,9 @@ public final class Round {
     public Tally ifSilentAgree() {
         return PresenceQuorum.requirePresence(
                 POLICY.tally(
-                        rule(), call(), roll.stream().map(RollSeat::tallyInputIfAgreeing).toList()),
+                        rule(),
+                        call(),
+                        roll.stream().map(RollSeat::tallyInputIfAgreeing).toList()),
                 call(),
                 roll);
     }
@@ -429,7 +432,9 @@ public final class Round {
                                 rule(),
                                 call(),
                                 seats,
-                                secretVotes.votes().stream().map(BallotContent::vote).toList());
+                                secretVotes.votes().stream()
+                                        .map(BallotContent::vote)
+                                        .toList());
         return end.status() == RoundStatus.CLOSED ? tally : PresenceQuorum.requirePresence(tally, call(), roll);
     }
 
@@ -467,7 +472,9 @@ public final class Round {
         int missing = waitsForAllPresent() ? silent().size() : 0;
         return missing == 0
                 ? sentences
-                : Stream.concat(sentences.stream(), Stream.of(RuleMessage.of("council.tally.waits-for-present", missing)))
+                : Stream.concat(
+                                sentences.stream(),
+                                Stream.of(RuleMessage.of("council.tally.waits-for-present", missing)))
                         .toList();
     }
 

@@ -53,7 +53,8 @@ public class RoundAccess implements DossierRestrictions {
 
     /** Returns the round if the current user may see it. */
     public Round visible(UUID id) {
-        return asOfReader.readExisting("council_round", "id", id, () -> asOfReader.ifReadableNow(() -> requireVisible(load(id))));
+        return asOfReader.readExisting(
+                "council_round", "id", id, () -> asOfReader.ifReadableNow(() -> requireVisible(load(id))));
     }
 
     private Round load(UUID id) {
@@ -93,7 +94,8 @@ public class RoundAccess implements DossierRestrictions {
 
     public boolean mayReadDocuments(UUID item) {
         UUID person = currentUser.person();
-        return asOfReader.now(() -> rounds.last(item))
+        return asOfReader
+                .now(() -> rounds.last(item))
                 .filter(round -> round.documentsHiddenFrom(person))
                 .isEmpty();
     }
@@ -164,7 +166,9 @@ public class RoundAccess implements DossierRestrictions {
     /** Whether the current user sees the item's votes, but not the council's minutes and audit log. */
     public boolean seesOnlyAsSubmitter(Item item) {
         UUID person = currentUser.person();
-        return isSubmittingAdministrator(item, person) && !sees(people.current(), item) && !organisesSessionOn(item, person);
+        return isSubmittingAdministrator(item, person)
+                && !sees(people.current(), item)
+                && !organisesSessionOn(item, person);
     }
 
     /** Whether the person convened, or is secretary of, a session that has or had the matter on its agenda. */

@@ -28,8 +28,8 @@ import org.springframework.stereotype.Component;
 @Component
 public class RoundList {
 
-    private static final String SEEN =
-            " FROM council_round r JOIN council_item i ON i.id = r.item WHERE " + ItemVisibilitySql.visibleCondition("r.id", "");
+    private static final String SEEN = " FROM council_round r JOIN council_item i ON i.id = r.item WHERE "
+            + ItemVisibilitySql.visibleCondition("r.id", "");
 
     private static final String VISIBLE = "SELECT r.id" + SEEN;
 
@@ -123,10 +123,12 @@ public class RoundList {
         if (items.few().filter(List::isEmpty).isPresent()) {
             return List.of();
         }
-        List<UUID> found = scope.bind(items.bind(jdbc.sql("SELECT r.id FROM council_round r WHERE " + ItemVisibilitySql.ANY
-                        + " AND "
-                        + items.among() + " AND " + FOUND.formatted(items.mayFit(), ItemVisibilitySql.visibleCondition("r.id", ""))
-                        + " ORDER BY r.opened_at DESC, r.id DESC LIMIT :limit")))
+        List<UUID> found = scope.bind(
+                        items.bind(jdbc.sql("SELECT r.id FROM council_round r WHERE " + ItemVisibilitySql.ANY
+                                + " AND "
+                                + items.among() + " AND "
+                                + FOUND.formatted(items.mayFit(), ItemVisibilitySql.visibleCondition("r.id", ""))
+                                + " ORDER BY r.opened_at DESC, r.id DESC LIMIT :limit")))
                 .param("words", SearchPatterns.all(text))
                 .param("limit", limit)
                 .query(UUID.class)

@@ -14,9 +14,9 @@ import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.ItemVisibilitySql;
 import org.hito.council.round.CastBallot.BallotContent;
+import org.hito.platform.AsOfTime;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.NotFound;
-import org.hito.platform.AsOfTime;
 import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
 import org.hito.platform.past.AsOfReader;
@@ -164,8 +164,8 @@ class RoundTable {
      * uses today's data even when a past date is read.
      */
     RestrictedDocuments restrictedDocuments(UUID initiative, UUID person) {
-        return asOfReader.now(
-                () -> RequestCache.read(new RestrictedDocumentsKey(initiative, person), () -> restrictedDocuments(List.of(initiative), person)
+        return asOfReader.now(() -> RequestCache.read(
+                new RestrictedDocumentsKey(initiative, person), () -> restrictedDocuments(List.of(initiative), person)
                         .getOrDefault(initiative, RestrictedDocuments.NONE)));
     }
 
@@ -244,7 +244,11 @@ class RoundTable {
 
     /** Preloads {@link #organisesSessionOn} for many matters in one query. */
     void preloadSessionOrganisers(Collection<UUID> items, UUID person) {
-        RequestCache.all(items, it -> new OrganiserKey(it, person), OrganiserRow::item, several -> organiserRows(several, person));
+        RequestCache.all(
+                items,
+                it -> new OrganiserKey(it, person),
+                OrganiserRow::item,
+                several -> organiserRows(several, person));
     }
 
     private List<OrganiserRow> organiserRows(Collection<UUID> items, UUID person) {
@@ -372,7 +376,8 @@ class RoundTable {
                         (row, n) -> new RoundRow(START.mapRow(row, n), END.mapRow(row, n), OPENED.mapRow(row, n)))
                 .list();
         List<UUID> ids = rows.stream().map(it -> it.start().id()).toList();
-        Map<UUID, List<RollSeat>> rolls = ids.isEmpty() ? Map.of() : RequestCache.read(new Rolls(ids), () -> rolls(rows));
+        Map<UUID, List<RollSeat>> rolls =
+                ids.isEmpty() ? Map.of() : RequestCache.read(new Rolls(ids), () -> rolls(rows));
         Set<UUID> stillOpen = stillOpen(rolls.keySet());
         return rows.stream()
                 .map(it -> it.with(
@@ -388,10 +393,11 @@ class RoundTable {
         }
         return RequestCache.read(
                 new StillOpen(rounds),
-                () -> asOfReader.now(() -> jdbc.sql("SELECT id FROM council_round WHERE id = ANY (?) AND status = 'OPEN'")
-                        .param(rounds.toArray(UUID[]::new))
-                        .query(UUID.class)
-                        .set()));
+                () -> asOfReader.now(
+                        () -> jdbc.sql("SELECT id FROM council_round WHERE id = ANY (?) AND status = 'OPEN'")
+                                .param(rounds.toArray(UUID[]::new))
+                                .query(UUID.class)
+                                .set()));
     }
 
     private record StillOpen(Set<UUID> rounds) {}

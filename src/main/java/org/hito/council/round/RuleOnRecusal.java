@@ -33,7 +33,11 @@ public class RuleOnRecusal
     private final CouncilAuditWriter auditLog;
     private final RoundContextLoader standings;
 
-    RuleOnRecusal(RoundWriter writer, RecusalFollowUp recusalFollowUp, CouncilAuditWriter auditLog, RoundContextLoader standings) {
+    RuleOnRecusal(
+            RoundWriter writer,
+            RecusalFollowUp recusalFollowUp,
+            CouncilAuditWriter auditLog,
+            RoundContextLoader standings) {
         this.writer = writer;
         this.recusalFollowUp = recusalFollowUp;
         this.auditLog = auditLog;
@@ -91,7 +95,8 @@ public class RuleOnRecusal
 
     @Override
     public None execute(ClaimOnRound subject, RecusalRulingRequest input, InputCheck check) {
-        boolean upheld = check.choice("ruling", input.ruling(), RecusalRulingRequest.Choice.values()) == RecusalRulingRequest.Choice.UPHELD;
+        boolean upheld = check.choice("ruling", input.ruling(), RecusalRulingRequest.Choice.values())
+                == RecusalRulingRequest.Choice.UPHELD;
         String reasons = check.grounds(input.grounds());
         check.validate();
         Round round = subject.context().round();

@@ -90,8 +90,7 @@ public class SetDeadline implements InputCommand<RoundContext, VoteDeadlineReque
     @Override
     public ChangeLog changes(RoundContext context) {
         Item item = context.round().item();
-        AuditStream stream =
-                AuditStream.initiativeOrBody(item.initiative(), item.body());
+        AuditStream stream = AuditStream.initiativeOrBody(item.initiative(), item.body());
         return ChangeLog.of(stream, "council.deadline-set", "council.deadline-moved")
                 .about(context.round().id());
     }

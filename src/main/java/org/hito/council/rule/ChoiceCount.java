@@ -104,8 +104,8 @@ public record ChoiceCount(Choice choice, List<Integer> withdrawn, Result result,
         if (!result.tied().isEmpty()) {
             reasons.add(RuleMessage.of("council.choice.tied", choice.named(result.tied())));
         }
-        reasons.add(
-                RuleMessage.of("council.choice.votes", votes(choice, result), tally.count(Vote.ABSTAIN), tally.uncast()));
+        reasons.add(RuleMessage.of(
+                "council.choice.votes", votes(choice, result), tally.count(Vote.ABSTAIN), tally.uncast()));
         return reasons;
     }
 

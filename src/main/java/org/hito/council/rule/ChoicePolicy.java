@@ -34,7 +34,11 @@ public final class ChoicePolicy {
      * @param base the number of which the majority is a share
      */
     public Result count(
-            Choice choice, Collection<Integer> withdrawn, VoteRequirement majority, int base, Collection<Marks> ballots) {
+            Choice choice,
+            Collection<Integer> withdrawn,
+            VoteRequirement majority,
+            int base,
+            Collection<Marks> ballots) {
         List<Integer> votes = IntStream.rangeClosed(1, choice.options().size())
                 .map(option -> (int) ballots.stream()
                         .filter(it -> it.options().contains(option))

@@ -110,7 +110,12 @@ public record CouncilRule(
      * The pack <i>simple</i> with custom shares. Only the body waives a condition; this is Hito's own choice, as the method
      * is silent on it.
      */
-    public CouncilRule(String pack, VoteRequirement quorum, VoteRequirement threshold, boolean tieBreakByChair, int workingDaysOpen) {
+    public CouncilRule(
+            String pack,
+            VoteRequirement quorum,
+            VoteRequirement threshold,
+            boolean tieBreakByChair,
+            int workingDaysOpen) {
         this(
                 pack,
                 quorum,

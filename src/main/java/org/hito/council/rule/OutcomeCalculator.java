@@ -90,7 +90,8 @@ final class OutcomeCalculator {
         int rejections = most + 1 - ballotCount.of(Vote.REJECT);
         return rejections > 0
                 && rejections <= missing
-                && outcome(ballotCount.plus(rejections, Vote.REJECT).plus(missing - rejections, Vote.RETURN)) == outcome;
+                && outcome(ballotCount.plus(rejections, Vote.REJECT).plus(missing - rejections, Vote.RETURN))
+                        == outcome;
     }
 
     boolean isSettled(BallotCount ballotCount) {

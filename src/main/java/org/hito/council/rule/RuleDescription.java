@@ -29,7 +29,8 @@ final class RuleDescription {
         if (rejections != null) {
             words.add(RuleMessage.of("council.rule.maximum-rejections", rejections));
         }
-        words.add(RuleMessage.of(rule.tieBreakByChair() ? "council.rule.tie-break.chair" : "council.rule.tie-break.none"));
+        words.add(RuleMessage.of(
+                rule.tieBreakByChair() ? "council.rule.tie-break.chair" : "council.rule.tie-break.none"));
         words.add(RuleMessage.of(rule.substitutes() ? "council.rule.substitutes" : "council.rule.in-person"));
         words.add(RuleMessage.of("council.rule.shown." + rule.ballotsShown()));
         words.add(RuleMessage.of(OPEN, rule.workingDaysOpen()));

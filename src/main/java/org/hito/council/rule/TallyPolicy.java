@@ -35,7 +35,8 @@ public final class TallyPolicy {
         } else if (!quorumPossible) {
             reasons.add(RuleMessage.of("council.tally.quorum.impossible", quorumNeeded, ballotCount.seats()));
         } else {
-            reasons.add(quorum(rule, voteCall, ballotCount, quorum, quorumNeeded - outcomeCalculator.heads(ballotCount)));
+            reasons.add(
+                    quorum(rule, voteCall, ballotCount, quorum, quorumNeeded - outcomeCalculator.heads(ballotCount)));
             reasons.addAll(possible(rule, outcome, settled, prospects));
         }
         return new Tally(
@@ -69,7 +70,8 @@ public final class TallyPolicy {
         return new Prospect(outcome, true, 0, null);
     }
 
-    private static RuleMessage quorum(CouncilRule rule, VoteCall voteCall, BallotCount ballotCount, boolean quorum, int missing) {
+    private static RuleMessage quorum(
+            CouncilRule rule, VoteCall voteCall, BallotCount ballotCount, boolean quorum, int missing) {
         if (voteCall.inSession() && rule.quorumBy() == QuorumBy.PRESENCE) {
             return quorum
                     ? RuleMessage.of("council.tally.quorum.present", ballotCount.present(), ballotCount.seats())

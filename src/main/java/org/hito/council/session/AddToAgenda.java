@@ -89,8 +89,7 @@ class AddToAgenda implements InputCommand<SessionContext, AgendaPointRequest, No
         Session session = context.session();
         UUID id = session.id();
         Body body = bodies.get(session.body());
-        noticePeriod.enforce(
-                body.rule(), session.planned(), context.standing().chairs(), urgency);
+        noticePeriod.enforce(body.rule(), session.planned(), context.standing().chairs(), urgency);
         List<UUID> asked = points.submitMinutesApprovals(session.body(), session.secretary(), items);
         List<Item> waiting = points.waiting(session.body(), asked);
         points.postpone(asked, id, session.planned(), session.place());

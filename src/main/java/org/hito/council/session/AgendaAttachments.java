@@ -23,7 +23,12 @@ public class AgendaAttachments {
     private final AgendaItems items;
     private final RoundAccess rounds;
 
-    AgendaAttachments(SessionAccess access, SessionAuditWriter auditLog, AgendaDocumentTable papers, AgendaItems items, RoundAccess rounds) {
+    AgendaAttachments(
+            SessionAccess access,
+            SessionAuditWriter auditLog,
+            AgendaDocumentTable papers,
+            AgendaItems items,
+            RoundAccess rounds) {
         this.access = access;
         this.auditLog = auditLog;
         this.papers = papers;

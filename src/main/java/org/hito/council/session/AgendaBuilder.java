@@ -63,7 +63,8 @@ class AgendaBuilder {
 
     /** Returns those of the matters that ask to approve minutes. */
     List<Item> minutes(List<Item> waiting) {
-        Set<UUID> asking = minutesAwaitingApproval.among(waiting.stream().map(Item::id).toList());
+        Set<UUID> asking =
+                minutesAwaitingApproval.among(waiting.stream().map(Item::id).toList());
         return waiting.stream().filter(it -> asking.contains(it.id())).toList();
     }
 

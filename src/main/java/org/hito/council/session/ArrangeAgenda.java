@@ -44,7 +44,8 @@ import org.springframework.core.annotation.Order;
         may = "arrange",
         notice = "council.agenda.arranged",
         errors = CommandRoute.Errors.ALL)
-public class ArrangeAgenda implements InputCommand<SessionContext, AgendaOrderRequest, None>, InlineEdit<SessionContext> {
+public class ArrangeAgenda
+        implements InputCommand<SessionContext, AgendaOrderRequest, None>, InlineEdit<SessionContext> {
 
     /** @param secret null leaves the kind of vote unchanged */
     private record Wanted(
@@ -57,7 +58,11 @@ public class ArrangeAgenda implements InputCommand<SessionContext, AgendaOrderRe
     private final MessageSource messages;
 
     ArrangeAgenda(
-            SessionWriter writer, SessionAuditWriter auditLog, AgendaItems items, ItemTitles titles, MessageSource messages) {
+            SessionWriter writer,
+            SessionAuditWriter auditLog,
+            AgendaItems items,
+            ItemTitles titles,
+            MessageSource messages) {
         this.writer = writer;
         this.auditLog = auditLog;
         this.items = items;
@@ -139,7 +144,8 @@ public class ArrangeAgenda implements InputCommand<SessionContext, AgendaOrderRe
 
     private static List<Wanted> read(AgendaOrderRequest input, InputCheck check) {
         List<Wanted> wanted = new ArrayList<>();
-        for (AgendaOrderRequest.SlotRequest point : Objects.requireNonNullElse(input.points(), List.<AgendaOrderRequest.SlotRequest>of())) {
+        for (AgendaOrderRequest.SlotRequest point :
+                Objects.requireNonNullElse(input.points(), List.<AgendaOrderRequest.SlotRequest>of())) {
             String row = "points[" + wanted.size() + "].";
             if (point.number() == null) {
                 check.add(FieldError.of(row + "number", "required"));

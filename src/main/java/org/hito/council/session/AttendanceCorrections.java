@@ -149,7 +149,10 @@ public class AttendanceCorrections {
         boolean absent = correction.choice() == AttendanceChoice.ABSENT;
         List<AttendancePeriod> others = (absent ? after : before).attendancePeriods();
         AttendancePeriod changed = (absent ? before : after)
-                .attendancePeriods().stream().filter(it -> !others.contains(it)).findFirst().orElse(null);
+                .attendancePeriods().stream()
+                        .filter(it -> !others.contains(it))
+                        .findFirst()
+                        .orElse(null);
         if (changed == null) {
             return Objects.requireNonNull(after.person());
         }
@@ -194,15 +197,22 @@ public class AttendanceCorrections {
         return stays;
     }
 
-    private AttendancePeriod stay(Session session, SessionSeat seat, @Nullable AttendancePeriod replaced, Correction correction) {
+    private AttendancePeriod stay(
+            Session session, SessionSeat seat, @Nullable AttendancePeriod replaced, Correction correction) {
         Instant started = Objects.requireNonNull(session.started());
         Instant ended = Objects.requireNonNull(session.ended());
         Instant from = correction.arrived() == null
                 ? started
-                : moment(correction.arrived(), started, seat.attendancePeriods().stream().map(AttendancePeriod::from));
+                : moment(
+                        correction.arrived(),
+                        started,
+                        seat.attendancePeriods().stream().map(AttendancePeriod::from));
         Instant until = correction.left() == null
                 ? null
-                : moment(correction.left(), started, seat.attendancePeriods().stream().flatMap(it -> Stream.ofNullable(it.until())));
+                : moment(
+                        correction.left(),
+                        started,
+                        seat.attendancePeriods().stream().flatMap(it -> Stream.ofNullable(it.until())));
         if (from.isAfter(ended) || (until != null && (until.isBefore(from) || until.isAfter(ended)))) {
             throw new BadInput("problem.attendance-times", dateFormatter.time(started), dateFormatter.time(ended));
         }

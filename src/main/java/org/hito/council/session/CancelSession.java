@@ -83,8 +83,10 @@ public class CancelSession implements InputCommand<SessionContext, SessionTextRe
         writer.end(id, SessionStatus.CANCELLED, currentUser.person(), grounds, now);
         auditLog.cancelled(session, grounds, now);
         session.waiting().forEach(it -> writer.leftOut(id, it.number(), null));
-        items.resumePostponed(id, session.waiting().stream().map(AgendaPoint::item).toList());
-        SessionNotifications.put(inAppNotifications, session, bodies.get(session.body()).name(), "council.session-cancelled");
+        items.resumePostponed(
+                id, session.waiting().stream().map(AgendaPoint::item).toList());
+        SessionNotifications.put(
+                inAppNotifications, session, bodies.get(session.body()).name(), "council.session-cancelled");
         events.publishEvent(new SessionCancelled(id, session.body()));
         token.cancelled(id);
         return None.NONE;

@@ -35,7 +35,8 @@ import org.springframework.transaction.annotation.Transactional;
         may = "close",
         notice = "council.session.closed")
 @Irreversible("confirm.close-session")
-public class CloseSession implements InputCommand<SessionContext, SessionTextRequest, None>, SubjectLoader<SessionContext> {
+public class CloseSession
+        implements InputCommand<SessionContext, SessionTextRequest, None>, SubjectLoader<SessionContext> {
 
     private final SessionAccess access;
     private final SessionTable table;

@@ -142,7 +142,8 @@ public class LeaveOutPoint implements InputCommand<PointContext, SessionTextRequ
         }
         if (!on) {
             writer.revised(id);
-            SessionNotifications.put(inAppNotifications, session, bodies.get(session.body()).name(), "council.session-agenda-changed");
+            SessionNotifications.put(
+                    inAppNotifications, session, bodies.get(session.body()).name(), "council.session-agenda-changed");
             events.publishEvent(new SessionAgendaChanged(id, session.body()));
         }
         return on;

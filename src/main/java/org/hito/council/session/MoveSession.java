@@ -156,7 +156,10 @@ public class MoveSession implements InputCommand<SessionContext, MoveSessionRequ
             auditLog.moved(before, after, urgency);
         }
         SessionNotifications.put(
-                inAppNotifications, after, body.name(), rescheduled ? "council.session-moved" : "council.session-relocated");
+                inAppNotifications,
+                after,
+                body.name(),
+                rescheduled ? "council.session-moved" : "council.session-relocated");
         events.publishEvent(
                 rescheduled
                         ? new SessionMoved(id, before.body(), before.planned())

@@ -26,7 +26,8 @@ import org.hito.platform.StateConflict;
         optionalBody = true,
         notice = "council.phone.objected")
 class ObjectToVote
-        implements InputCommand<RoundContext, PhonedVoteRequest, None>, ApiView<RoundContext, List<PhonedVotesOfRound.PhonedVoteView>> {
+        implements InputCommand<RoundContext, PhonedVoteRequest, None>,
+                ApiView<RoundContext, List<PhonedVotesOfRound.PhonedVoteView>> {
 
     private final PhonedVotes votes;
     private final CouncilAuditWriter auditLog;

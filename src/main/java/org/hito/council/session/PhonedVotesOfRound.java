@@ -1,6 +1,6 @@
 package org.hito.council.session;
-import io.swagger.v3.oas.annotations.media.Schema;
 
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -14,8 +14,8 @@ import org.hito.council.round.PhonedVotes.PhonedVote;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundAccess;
 import org.hito.council.round.RoundContext;
-import org.hito.council.round.RoundPermissions;
 import org.hito.council.round.RoundContextLoader;
+import org.hito.council.round.RoundPermissions;
 import org.hito.council.rule.Vote;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;

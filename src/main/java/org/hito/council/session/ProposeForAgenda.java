@@ -8,9 +8,9 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.hito.audit.AuditStream;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.None;
@@ -113,7 +113,9 @@ public class ProposeForAgenda
                 .unless(
                         item.initiative() == null || !standing.led().contains(item.initiative()),
                         () -> new NotAllowed("problem.team-proposes"))
-                .unless(standing.proposed().containsKey(item.id()), () -> StateConflict.harmless("problem.item-proposed"));
+                .unless(
+                        standing.proposed().containsKey(item.id()),
+                        () -> StateConflict.harmless("problem.item-proposed"));
     }
 
     @Override

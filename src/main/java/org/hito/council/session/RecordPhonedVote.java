@@ -42,7 +42,8 @@ import org.jspecify.annotations.Nullable;
         may = "phone",
         notice = "council.phone.written")
 class RecordPhonedVote
-        implements InputCommand<RoundContext, PhonedVoteRequest, None>, ApiView<RoundContext, List<PhonedVotesOfRound.PhonedVoteView>> {
+        implements InputCommand<RoundContext, PhonedVoteRequest, None>,
+                ApiView<RoundContext, List<PhonedVotesOfRound.PhonedVoteView>> {
 
     static final String TOLD = "council.vote-phoned";
 

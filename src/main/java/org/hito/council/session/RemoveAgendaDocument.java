@@ -16,7 +16,8 @@ import org.hito.platform.Permission;
         operation = "agenda_remove",
         notice = "council.agenda.paper-removed")
 class RemoveAgendaDocument
-        implements ButtonCommand<RemoveAgendaDocument.Attachment, SessionId>, SubjectLoader<RemoveAgendaDocument.Attachment> {
+        implements ButtonCommand<RemoveAgendaDocument.Attachment, SessionId>,
+                SubjectLoader<RemoveAgendaDocument.Attachment> {
 
     public record Attachment(PointContext at, AgendaDocument paper) {}
 

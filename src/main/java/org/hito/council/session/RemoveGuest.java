@@ -16,8 +16,7 @@ import org.hito.platform.Permission;
         api = "DELETE /api/sessions/{id}/guests/{guest}",
         operation = "attendant_takeBack",
         notice = "council.guest.removed")
-class RemoveGuest
-        implements ButtonCommand<RemoveGuest.Invitation, SessionId>, SubjectLoader<RemoveGuest.Invitation> {
+class RemoveGuest implements ButtonCommand<RemoveGuest.Invitation, SessionId>, SubjectLoader<RemoveGuest.Invitation> {
 
     public record Invitation(PointContext at, Guest guest) {}
 
@@ -26,7 +25,11 @@ class RemoveGuest
     private final GuestsAndApologies guestsAndApologies;
     private final SessionAuditWriter auditLog;
 
-    RemoveGuest(SessionContext.Loader sessions, InviteGuest invite, GuestsAndApologies guestsAndApologies, SessionAuditWriter auditLog) {
+    RemoveGuest(
+            SessionContext.Loader sessions,
+            InviteGuest invite,
+            GuestsAndApologies guestsAndApologies,
+            SessionAuditWriter auditLog) {
         this.sessions = sessions;
         this.invite = invite;
         this.guestsAndApologies = guestsAndApologies;

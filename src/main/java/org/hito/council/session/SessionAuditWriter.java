@@ -5,9 +5,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.audit.AuditStream;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.hito.council.body.Seat;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -216,7 +216,9 @@ class SessionAuditWriter {
                 .with(
                         "agenda",
                         session.agenda().stream().map(SessionAuditWriter::point).toList())
-                .with("roll", session.seats().stream().map(SessionAuditWriter::seat).toList())
+                .with(
+                        "roll",
+                        session.seats().stream().map(SessionAuditWriter::seat).toList())
                 .with("endedAt", text(session.ended())));
     }
 

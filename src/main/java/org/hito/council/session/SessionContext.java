@@ -37,7 +37,8 @@ public record SessionContext(Session session, SessionRoles standing) {
     }
 
     Permission noPointOpen() {
-        return Permission.granted().unless(session.openPoint(), it -> new StateConflict("problem.point-open", it.place()));
+        return Permission.granted()
+                .unless(session.openPoint(), it -> new StateConflict("problem.point-open", it.place()));
     }
 
     @Component

@@ -23,7 +23,12 @@ public class SessionOfficers {
     private final SessionProcess token;
     private final People people;
 
-    SessionOfficers(SessionAccess access, SessionWriter writer, SessionAuditWriter auditLog, SessionProcess token, People people) {
+    SessionOfficers(
+            SessionAccess access,
+            SessionWriter writer,
+            SessionAuditWriter auditLog,
+            SessionProcess token,
+            People people) {
         this.access = access;
         this.writer = writer;
         this.auditLog = auditLog;

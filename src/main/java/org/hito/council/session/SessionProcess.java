@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.workflow.engine.Processes;
-import org.hito.workflow.task.TaskOperations;
 import org.hito.workflow.task.InAppNotifications;
+import org.hito.workflow.task.TaskOperations;
 import org.springframework.stereotype.Component;
 
 /** Advances the {@code council-session} process and its tasks after a session has changed. */
@@ -50,7 +50,10 @@ class SessionProcess {
     }
 
     void secretaryLeft(Session session) {
-        address(session.id(), Set.of("UserTask_RecordAttendance"), List.of(InAppNotifications.key("chair", session.body())));
+        address(
+                session.id(),
+                Set.of("UserTask_RecordAttendance"),
+                List.of(InAppNotifications.key("chair", session.body())));
     }
 
     private void address(UUID session, Collection<String> elements, List<String> audience) {

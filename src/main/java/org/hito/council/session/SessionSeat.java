@@ -83,7 +83,8 @@ public record SessionSeat(
         if (next == choice()) {
             return this;
         }
-        List<AttendancePeriod> before = attendancePeriods().stream().map(it -> it.over(at)).toList();
+        List<AttendancePeriod> before =
+                attendancePeriods().stream().map(it -> it.over(at)).toList();
         if (next == AttendanceChoice.ABSENT) {
             return with(mode, person, arrived, at, before);
         }

@@ -30,8 +30,7 @@ public class ShowHands {
     private final CurrentUser currentUser;
     private final Clock clock;
 
-    ShowHands(
-            SessionAccess access, SessionWriter writer, SessionRounds rounds, CurrentUser currentUser, Clock clock) {
+    ShowHands(SessionAccess access, SessionWriter writer, SessionRounds rounds, CurrentUser currentUser, Clock clock) {
         this.access = access;
         this.writer = writer;
         this.rounds = rounds;

@@ -44,7 +44,9 @@ public class WaitingMatters {
 
     private String label(Titled item, Map<UUID, AgendaProposal> proposed) {
         AgendaProposal agendaProposal = proposed.get(item.id());
-        return agendaProposal == null ? item.title() : text("council.agenda.proposed-item", item.title(), agendaProposal.name());
+        return agendaProposal == null
+                ? item.title()
+                : text("council.agenda.proposed-item", item.title(), agendaProposal.name());
     }
 
     /** Limits the field to the oldest matters, and says how many are pending. */

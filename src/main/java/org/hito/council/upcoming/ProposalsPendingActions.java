@@ -24,7 +24,11 @@ class ProposalsPendingActions implements PendingActions {
     private final Bodies bodies;
 
     ProposalsPendingActions(
-            AgendaProposals agendaProposals, ProposeForAgenda propose, SessionAccess access, NextSessions sessions, Bodies bodies) {
+            AgendaProposals agendaProposals,
+            ProposeForAgenda propose,
+            SessionAccess access,
+            NextSessions sessions,
+            Bodies bodies) {
         this.agendaProposals = agendaProposals;
         this.propose = propose;
         this.access = access;

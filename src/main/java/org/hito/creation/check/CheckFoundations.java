@@ -3,8 +3,8 @@ package org.hito.creation.check;
 import java.util.List;
 import java.util.UUID;
 import org.hito.council.rule.RuleMessage;
-import org.hito.initiative.UnfoundedStructures;
 import org.hito.initiative.Phase;
+import org.hito.initiative.UnfoundedStructures;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -28,7 +28,8 @@ public class CheckFoundations {
                 .flatMap(it -> it.missing(initiative).stream())
                 .map(it -> new RuleMessage(it, List.of()))
                 .toList();
-        List<RuleMessage> told = missing.isEmpty() ? List.of(new RuleMessage("founding.all-there", List.of())) : missing;
+        List<RuleMessage> told =
+                missing.isEmpty() ? List.of(new RuleMessage("founding.all-there", List.of())) : missing;
         PhaseCheck check = new PhaseCheck(
                 PhaseCheck.Kind.READINESS, missing.isEmpty(), told, missing, "designed-things", List.of());
         checks.save(initiative, Phase.IMPLEMENTATION, round, check, List.of());

@@ -35,8 +35,9 @@ public class CheckMobilisation {
     /** Returns true if nothing is missing. */
     @Transactional(propagation = Propagation.MANDATORY)
     public boolean execute(UUID initiative, int round, String processDefinitionId) {
-        var kinds = ParticipantKindsPolicy.check(
-                register.of(initiative).stream().map(RegisteredParticipant::actor).toList());
+        var kinds = ParticipantKindsPolicy.check(register.of(initiative).stream()
+                .map(RegisteredParticipant::actor)
+                .toList());
         List<RuleMessage> missing =
                 kinds.met() || entries.newest(initiative, "identify-actors").isPresent()
                         ? kinds.reasons().stream().map(RuleMessage::of).toList()

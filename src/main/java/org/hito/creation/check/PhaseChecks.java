@@ -2,9 +2,9 @@ package org.hito.creation.check;
 
 import java.util.List;
 import java.util.UUID;
-import org.hito.audit.AuditStream;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.hito.council.rule.RuleMessage;
 import org.hito.initiative.Phase;
 import org.hito.platform.Sha256;

@@ -24,7 +24,8 @@ public class RerunPhaseChecks {
     private final CheckReadiness readiness;
     private final MessageSource messages;
 
-    RerunPhaseChecks(PhaseChecks checks, CheckMobilisation mobilisation, CheckReadiness readiness, MessageSource messages) {
+    RerunPhaseChecks(
+            PhaseChecks checks, CheckMobilisation mobilisation, CheckReadiness readiness, MessageSource messages) {
         this.checks = checks;
         this.mobilisation = mobilisation;
         this.readiness = readiness;

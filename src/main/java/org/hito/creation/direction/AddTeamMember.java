@@ -45,7 +45,12 @@ public class AddTeamMember
     private final InitiativeLocks locks;
     private final People people;
 
-    AddTeamMember(DirectorChangeAccess directorChangeAccess, TeamRoster roster, TeamMembership membership, InitiativeLocks locks, People people) {
+    AddTeamMember(
+            DirectorChangeAccess directorChangeAccess,
+            TeamRoster roster,
+            TeamMembership membership,
+            InitiativeLocks locks,
+            People people) {
         this.directorChangeAccess = directorChangeAccess;
         this.roster = roster;
         this.membership = membership;
@@ -55,7 +60,8 @@ public class AddTeamMember
 
     @Override
     public Permission permission(DirectedInitiative subject) {
-        return directorChangeAccess.permissionToChangeTeam(subject.initiative())
+        return directorChangeAccess
+                .permissionToChangeTeam(subject.initiative())
                 .unless(!subject.initiative().status().open(), () -> new StateConflict("problem.initiative-is.CLOSED"));
     }
 

@@ -71,7 +71,8 @@ public class DirectorChangeAccess implements SubjectLoader<DirectedInitiative> {
     }
 
     Permission permission(Initiative initiative) {
-        return open(initiative).unless(!mayNameDirector(initiative), () -> new NotAllowed("problem.not-naming-directors"));
+        return open(initiative)
+                .unless(!mayNameDirector(initiative), () -> new NotAllowed("problem.not-naming-directors"));
     }
 
     /** Permission to end an acting director's term early; the acting director has it too. */

@@ -4,10 +4,10 @@ import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.Irreversible;
-import org.hito.command.Redirect;
 import org.hito.command.ReasonRequest;
-import org.hito.initiative.Initiatives;
+import org.hito.command.Redirect;
 import org.hito.initiative.DirectorHandover;
+import org.hito.initiative.Initiatives;
 import org.hito.platform.Permission;
 import org.springframework.core.annotation.Order;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -65,6 +65,7 @@ class EndActingDirector implements InputCommand<DirectedInitiative, ReasonReques
     public void endExpired() {
         direction
                 .withExpiredActingDirector()
-                .forEach(id -> transaction.executeWithoutResult(status -> handOverInitiative.returnToDirector(initiatives.get(id), null)));
+                .forEach(id -> transaction.executeWithoutResult(
+                        status -> handOverInitiative.returnToDirector(initiatives.get(id), null)));
     }
 }

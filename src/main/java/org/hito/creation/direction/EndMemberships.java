@@ -25,7 +25,8 @@ class EndMemberships {
     private final Initiatives initiatives;
     private final HandOverInitiative handOverInitiative;
 
-    EndMemberships(Team team, TeamMembership membership, Initiatives initiatives, HandOverInitiative handOverInitiative) {
+    EndMemberships(
+            Team team, TeamMembership membership, Initiatives initiatives, HandOverInitiative handOverInitiative) {
         this.team = team;
         this.membership = membership;
         this.initiatives = initiatives;

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.council.condition.ReassignConditions;
 import org.hito.council.round.RecuseDirector;
-import org.hito.initiative.Initiative;
 import org.hito.initiative.DirectorHandover;
+import org.hito.initiative.Initiative;
 import org.hito.workflow.task.TaskOperations;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -27,7 +27,8 @@ class HandOverInitiative {
     private final TaskOperations tasks;
     private final DirectorHandover direction;
 
-    HandOverInitiative(RecuseDirector recuse, ReassignConditions conditions, TaskOperations tasks, DirectorHandover direction) {
+    HandOverInitiative(
+            RecuseDirector recuse, ReassignConditions conditions, TaskOperations tasks, DirectorHandover direction) {
         this.recuse = recuse;
         this.conditions = conditions;
         this.tasks = tasks;

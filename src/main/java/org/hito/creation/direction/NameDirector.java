@@ -105,7 +105,8 @@ class NameDirector implements FormCommand<DirectedInitiative, DirectedInitiative
                         form.kind() == DirectorChangeKind.STAND_IN && person.equals(initiative.director()),
                         () -> new StateConflict("problem.former-director-stands-in"))
                 .require();
-        handOverInitiative.to(initiative, person, form.kind() == DirectorChangeKind.STAND_IN ? form.until() : null, form.grounds());
+        handOverInitiative.to(
+                initiative, person, form.kind() == DirectorChangeKind.STAND_IN ? form.until() : null, form.grounds());
         return directorChangeAccess.changed(initiative);
     }
 

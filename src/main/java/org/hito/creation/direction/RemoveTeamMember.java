@@ -49,7 +49,12 @@ public class RemoveTeamMember
     private final InitiativeLocks locks;
     private final People people;
 
-    RemoveTeamMember(DirectorChangeAccess directorChangeAccess, Team team, TeamMembership membership, InitiativeLocks locks, People people) {
+    RemoveTeamMember(
+            DirectorChangeAccess directorChangeAccess,
+            Team team,
+            TeamMembership membership,
+            InitiativeLocks locks,
+            People people) {
         this.directorChangeAccess = directorChangeAccess;
         this.team = team;
         this.membership = membership;

@@ -82,7 +82,8 @@ public record ClusterMapView(ClusterMap map, View view, @Nullable Box chosen, Do
                 ? List.of()
                 : map.lines().stream()
                         .filter(it -> it.joins(chosen))
-                        .map(it -> new Connection(it, otherEnd(it, chosen), it.from() == chosen.number(), aboutLink(it)))
+                        .map(it ->
+                                new Connection(it, otherEnd(it, chosen), it.from() == chosen.number(), aboutLink(it)))
                         .toList();
     }
 

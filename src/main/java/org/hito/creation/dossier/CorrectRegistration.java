@@ -4,10 +4,10 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
+import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.audit.ChangeLog;
-import org.hito.audit.AuditLog;
-import org.hito.audit.AuditEntry;
 import org.hito.creation.phase.Registrations;
 import org.hito.creation.phase.TeamOptions;
 import org.hito.initiative.Initiative;
@@ -116,8 +116,9 @@ class CorrectRegistration {
         Registrations.StoredRegistration before = storedRegistration(id);
         TaskForms.PreparedForm preparedForm = form(initiative, before);
         StaleForm.reject(preparedForm, sent, ChangeLog.ofInitiative(id, "initiative.registration-corrected"));
-        ObjectNode accepted =
-                submission.accept(preparedForm.schema(), sent, preparedForm.initial(), id).data();
+        ObjectNode accepted = submission
+                .accept(preparedForm.schema(), sent, preparedForm.initial(), id)
+                .data();
         String grounds = CorrectionReasonField.extract(accepted);
         store(id, before, accepted, grounds, preparedForm);
     }
@@ -144,7 +145,11 @@ class CorrectRegistration {
     }
 
     private void store(
-            UUID id, Registrations.StoredRegistration before, ObjectNode answers, String grounds, TaskForms.PreparedForm preparedForm) {
+            UUID id,
+            Registrations.StoredRegistration before,
+            ObjectNode answers,
+            String grounds,
+            TaskForms.PreparedForm preparedForm) {
         ObjectNode after = (ObjectNode) json.readTree(answers.toString());
         ObjectNode changes = AnswerChanges.between(before.data(), after);
         if (changes.isEmpty()) {

@@ -65,7 +65,8 @@ class CorrectStep {
         List<FormEntry> steps = dossiers.of(initiative.id(), phase).stream()
                 .map(Dossiers.Step::entry)
                 .toList();
-        Set<String> mine = forms.doableByCurrentUser(steps.stream().map(FormEntry::task).toList());
+        Set<String> mine =
+                forms.doableByCurrentUser(steps.stream().map(FormEntry::task).toList());
         Map<String, Permission> leaves = new HashMap<>();
         steps.forEach(it -> leaves.put(it.form(), permission(initiative, phase, it, mine)));
         return leaves;

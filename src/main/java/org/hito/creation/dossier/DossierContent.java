@@ -70,7 +70,8 @@ public class DossierContent {
                     .put("formVersion", storedRegistration.formVersion())
                     .put(
                             "author",
-                            Objects.requireNonNullElseGet(storedRegistration.correctedBy(), () -> directorChanges.first(initiative))
+                            Objects.requireNonNullElseGet(
+                                            storedRegistration.correctedBy(), () -> directorChanges.first(initiative))
                                     .toString())
                     .put(
                             "at",

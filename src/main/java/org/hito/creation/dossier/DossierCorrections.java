@@ -28,7 +28,8 @@ public class DossierCorrections {
     private final CorrectRegistration registration;
     private final MessageSource messages;
 
-    DossierCorrections(InitiativeAccess access, CorrectStep steps, CorrectRegistration registration, MessageSource messages) {
+    DossierCorrections(
+            InitiativeAccess access, CorrectStep steps, CorrectRegistration registration, MessageSource messages) {
         this.access = access;
         this.steps = steps;
         this.registration = registration;

@@ -60,6 +60,7 @@ public class DossierPdf {
     }
 
     private Chapter chapter(DossierView.Section section) {
-        return new Chapter(section.title(), section.author() + ", " + dateFormatter.day(section.at()), section.values());
+        return new Chapter(
+                section.title(), section.author() + ", " + dateFormatter.day(section.at()), section.values());
     }
 }

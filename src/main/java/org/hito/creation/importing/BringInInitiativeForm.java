@@ -10,11 +10,11 @@ import java.util.stream.Stream;
 import org.hito.finance.contribution.ContributionSource;
 import org.hito.finance.contribution.ContributionStatus;
 import org.hito.initiative.Phase;
-import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.ChainLink;
 import org.hito.organisation.register.CommitmentKind;
 import org.hito.organisation.register.FirmSize;
+import org.hito.organisation.register.OrganisationFacts;
 import org.jspecify.annotations.Nullable;
 
 /**

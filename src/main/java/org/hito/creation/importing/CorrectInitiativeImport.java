@@ -17,8 +17,8 @@ import org.hito.command.CommandRoute;
 import org.hito.command.Edit;
 import org.hito.command.Redirect;
 import org.hito.council.round.RoundsOfInitiative;
-import org.hito.creation.phase.MilestoneDateValidator;
 import org.hito.creation.phase.LifecycleTransition;
+import org.hito.creation.phase.MilestoneDateValidator;
 import org.hito.form.FieldError;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
@@ -48,7 +48,8 @@ import tools.jackson.databind.node.ObjectNode;
         page = "/initiatives/{id}/arrival/correction",
         operation = "arrival_correct")
 @CommandForm(title = "creation.arrival.correction", lead = "creation.arrival.correction.lead", branching = true)
-public class CorrectInitiativeImport implements FormCommand<InitiativeImportContext, InitiativeImport>, Edit<InitiativeImportContext> {
+public class CorrectInitiativeImport
+        implements FormCommand<InitiativeImportContext, InitiativeImport>, Edit<InitiativeImportContext> {
 
     private static final String PHASE = "phase";
 
@@ -169,7 +170,8 @@ public class CorrectInitiativeImport implements FormCommand<InitiativeImportCont
             if (moves) {
                 place.change(it, form.days(it), form.passed(), form.launchedOn());
             } else {
-                form.passed().forEach(now -> it.correctImportedMilestone(now.phase(), now.day(), days.moment(now.day())));
+                form.passed()
+                        .forEach(now -> it.correctImportedMilestone(now.phase(), now.day(), days.moment(now.day())));
                 if (form.launchedOn() != null) {
                     it.correctImportedLaunch(form.launchedOn());
                 }

@@ -5,9 +5,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.audit.AuditStream;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.SupersededDecisions;
 import org.hito.council.round.RoundClosed;
@@ -31,7 +31,11 @@ class ImportDecisionListener {
     private final AuditLog auditLog;
 
     ImportDecisionListener(
-            InitiativeImportTable arrivals, SupersededDecisions supersededDecisions, Initiatives initiatives, InAppNotifications inAppNotifications, AuditLog auditLog) {
+            InitiativeImportTable arrivals,
+            SupersededDecisions supersededDecisions,
+            Initiatives initiatives,
+            InAppNotifications inAppNotifications,
+            AuditLog auditLog) {
         this.arrivals = arrivals;
         this.supersededDecisions = supersededDecisions;
         this.initiatives = initiatives;
@@ -49,7 +53,8 @@ class ImportDecisionListener {
 
     /** Finds the import if the chair put the same matter to the vote again. */
     private Optional<InitiativeImport> again(UUID item) {
-        return Optional.ofNullable(supersededDecisions.of(List.of(item)).earlier().get(item))
+        return Optional.ofNullable(
+                        supersededDecisions.of(List.of(item)).earlier().get(item))
                 .flatMap(it -> arrivals.ofItem(it.item()))
                 .map(it -> {
                     arrivals.confirmationRequested(it.initiative(), item);
@@ -59,7 +64,8 @@ class ImportDecisionListener {
 
     private void decide(InitiativeImport initiativeImport, Outcome outcome) {
         boolean confirmed = outcome == Outcome.APPROVED || outcome == Outcome.APPROVED_WITH_CONDITIONS;
-        InitiativeImport.Confirmation now = confirmed ? InitiativeImport.Confirmation.CONFIRMED : InitiativeImport.Confirmation.REFUSED;
+        InitiativeImport.Confirmation now =
+                confirmed ? InitiativeImport.Confirmation.CONFIRMED : InitiativeImport.Confirmation.REFUSED;
         arrivals.settled(initiativeImport.initiative(), now);
         UUID id = initiativeImport.initiative();
         String event = "initiative.arrival-" + now.name().toLowerCase(Locale.ROOT);

@@ -31,7 +31,8 @@ public class ImportNameWarnings {
     private final Organisations organisations;
     private final MessageSource texts;
 
-    ImportNameWarnings(Initiatives initiatives, InitiativeAccess access, Organisations organisations, MessageSource texts) {
+    ImportNameWarnings(
+            Initiatives initiatives, InitiativeAccess access, Organisations organisations, MessageSource texts) {
         this.initiatives = initiatives;
         this.access = access;
         this.organisations = organisations;
@@ -43,8 +44,9 @@ public class ImportNameWarnings {
         Stream<String> here = initiatives.activeWithName(data.path("name").asString("")).stream()
                 .filter(it -> access.sight(it) != Sight.NONE)
                 .map(it -> text("creation.arrival.known.initiative", it.name(), it.reference()));
-        Set<String> actors =
-                names(data.path("actors"), "name").map(ImportNameWarnings::plain).collect(Collectors.toSet());
+        Set<String> actors = names(data.path("actors"), "name")
+                .map(ImportNameWarnings::plain)
+                .collect(Collectors.toSet());
         Stream<String> nobody = Stream.concat(
                         names(data.path("commitments"), "actor"), names(data.path("cash"), "contributor"))
                 .filter(it -> !actors.contains(plain(it)))

@@ -10,10 +10,10 @@ import java.util.function.UnaryOperator;
 import org.hito.creation.phase.Registrations;
 import org.hito.finance.contribution.PhaseContributions;
 import org.hito.form.FormDataValidator;
+import org.hito.organisation.register.Commitment;
 import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.ParticipantTaxIds;
-import org.hito.organisation.register.Commitment;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.NameNormaliser;
 import org.hito.platform.TaxId;
@@ -107,7 +107,8 @@ class InitiativeDataImporter {
                 .toList();
         if (!money.isEmpty()) {
             resources.recordResources(initiative, money);
-            saveAnswers(initiative, "secure-resources", "cash", asRegistered(data.path("cash"), "contributor", registered));
+            saveAnswers(
+                    initiative, "secure-resources", "cash", asRegistered(data.path("cash"), "contributor", registered));
         }
         if (!orEmpty(form.actions()).isEmpty()) {
             saveAnswers(initiative, "plan-actions", "actions", data.path("actions"));

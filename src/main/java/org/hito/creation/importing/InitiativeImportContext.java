@@ -37,7 +37,8 @@ public record InitiativeImportContext(Initiative initiative, @Nullable Initiativ
         @Override
         public InitiativeImportContext find(Target target) {
             Initiative initiative = access.visible(target.id("problem.initiative-not-found"));
-            return new InitiativeImportContext(initiative, arrivals.of(initiative.id()).orElse(null));
+            return new InitiativeImportContext(
+                    initiative, arrivals.of(initiative.id()).orElse(null));
         }
 
         @Override

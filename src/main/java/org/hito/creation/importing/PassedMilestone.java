@@ -3,8 +3,8 @@ package org.hito.creation.importing;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
-import org.hito.audit.AuditStream;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditStream;
 import org.hito.initiative.Phase;
 import org.jspecify.annotations.Nullable;
 

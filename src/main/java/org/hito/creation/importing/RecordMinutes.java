@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import org.hito.audit.AuditStream;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.hito.command.CommandRoute;
 import org.hito.form.FormOption;
 import org.hito.initiative.InitiativeAccess;
@@ -40,7 +40,11 @@ public class RecordMinutes implements FormCommand<InitiativeImportContext, Passe
     private final JsonMapper json;
 
     RecordMinutes(
-            InitiativeImportTable arrivals, InitiativeAccess access, AuditLog auditLog, MessageSource texts, JsonMapper json) {
+            InitiativeImportTable arrivals,
+            InitiativeAccess access,
+            AuditLog auditLog,
+            MessageSource texts,
+            JsonMapper json) {
         this.arrivals = arrivals;
         this.access = access;
         this.auditLog = auditLog;

@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.UUID;
-import org.hito.audit.AuditStream;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
-import org.hito.council.item.MessageLineTemplates;
-import org.hito.council.item.TitleTemplates;
 import org.hito.council.item.ItemKind;
+import org.hito.council.item.MessageLineTemplates;
 import org.hito.council.item.Question;
+import org.hito.council.item.TitleTemplates;
 import org.hito.council.round.PutToVote;
 import org.hito.creation.registration.InitiativeDefaults;
 import org.hito.initiative.Initiative;
@@ -40,7 +40,8 @@ import org.springframework.transaction.annotation.Transactional;
         page = "/initiatives/{id}/arrival/ask",
         operation = "arrival_ask",
         notice = "creation.arrival.asked")
-public class RequestImportConfirmation implements ButtonCommand<InitiativeImportContext, InitiativeImport>, TitleTemplates {
+public class RequestImportConfirmation
+        implements ButtonCommand<InitiativeImportContext, InitiativeImport>, TitleTemplates {
 
     private final InitiativeImportTable arrivals;
     private final Initiatives initiatives;
@@ -94,7 +95,8 @@ public class RequestImportConfirmation implements ButtonCommand<InitiativeImport
         UUID id = subject.initiative().id();
         InitiativeImportContext locked = initiatives.change(id, it -> {
             // Checked again under the lock, so that two requests cannot both open a vote.
-            InitiativeImportContext current = new InitiativeImportContext(it, arrivals.of(id).orElse(null));
+            InitiativeImportContext current =
+                    new InitiativeImportContext(it, arrivals.of(id).orElse(null));
             permission(current).require();
             it.decidedBy(Objects.requireNonNull(council(it)));
             return current;
@@ -191,7 +193,8 @@ public class RequestImportConfirmation implements ButtonCommand<InitiativeImport
         lines.add(say(
                 "creation.arrival.item.stands",
                 initiativeImport.phase() == null ? say("status.OPERATING") : say("Phase." + initiativeImport.phase())));
-        initiativeImport.passed()
+        initiativeImport
+                .passed()
                 .forEach(it -> lines.add(say(
                         "creation.arrival.item.passed",
                         it.phase().number(),

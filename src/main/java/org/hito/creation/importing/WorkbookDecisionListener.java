@@ -6,9 +6,9 @@ import java.util.Objects;
 import java.util.UUID;
 import org.hito.annulment.batch.ImportAnnulment;
 import org.hito.annulment.batch.ImportBatches;
-import org.hito.audit.AuditStream;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.SupersededDecisions;
 import org.hito.council.round.RoundClosed;
@@ -78,7 +78,9 @@ class WorkbookDecisionListener {
                 decideAnnulment(past, approved);
             } else {
                 imports.update(
-                        past, approved ? InitiativeImport.Confirmation.CONFIRMED : InitiativeImport.Confirmation.REFUSED, event.item());
+                        past,
+                        approved ? InitiativeImport.Confirmation.CONFIRMED : InitiativeImport.Confirmation.REFUSED,
+                        event.item());
                 if (!past.summary().isEmpty()) {
                     announce(past, approved ? CONFIRMED : REFUSED);
                 }
@@ -88,7 +90,8 @@ class WorkbookDecisionListener {
 
     /** The chair may have put the same question to the vote again, which makes a new item. */
     private UUID earlier(UUID item) {
-        SupersededDecisions.Link link = supersededDecisions.of(List.of(item)).earlier().get(item);
+        SupersededDecisions.Link link =
+                supersededDecisions.of(List.of(item)).earlier().get(item);
         return link == null ? item : link.item();
     }
 

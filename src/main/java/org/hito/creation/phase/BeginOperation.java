@@ -2,9 +2,9 @@ package org.hito.creation.phase;
 
 import java.time.Instant;
 import java.util.UUID;
-import org.hito.audit.AuditStream;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeOperating;
 import org.hito.initiative.Initiatives;
@@ -25,7 +25,8 @@ public class BeginOperation {
     private final ApplicationEventPublisher events;
     private final CommunityCalendar calendar;
 
-    BeginOperation(Initiatives initiatives, AuditLog auditLog, ApplicationEventPublisher events, CommunityCalendar calendar) {
+    BeginOperation(
+            Initiatives initiatives, AuditLog auditLog, ApplicationEventPublisher events, CommunityCalendar calendar) {
         this.initiatives = initiatives;
         this.auditLog = auditLog;
         this.events = events;

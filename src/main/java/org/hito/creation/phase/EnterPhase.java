@@ -1,9 +1,9 @@
 package org.hito.creation.phase;
 
 import java.util.UUID;
-import org.hito.audit.AuditStream;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Phase;
 import org.springframework.stereotype.Component;

@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Set;
 import org.hito.annulment.Annulments;
 import org.hito.audit.Comparison;
+import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
-import org.hito.audit.record.AuditedRows;
 import org.springframework.stereotype.Component;
 
 /** Declares the audit entries that annul an initiative or mark it as a trial. */

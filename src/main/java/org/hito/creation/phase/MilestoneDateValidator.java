@@ -31,8 +31,7 @@ public class MilestoneDateValidator {
      * @param plan the open milestones
      * @param following whether the later milestones move with it, so that it overtakes none
      */
-    public List<FieldError> errors(
-            String field, MilestonePlan plan, Phase phase, LocalDate wanted, boolean following) {
+    public List<FieldError> errors(String field, MilestonePlan plan, Phase phase, LocalDate wanted, boolean following) {
         if (calendar.past(wanted)) {
             return List.of(FieldError.notBefore(field, calendar.today()));
         }

@@ -2,9 +2,9 @@ package org.hito.creation.phase;
 
 import java.util.Map;
 import java.util.UUID;
-import org.hito.audit.AuditStream;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.hito.initiative.InitiativeClosed;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Phase;
@@ -21,7 +21,11 @@ public class PhaseEndRecorder {
     private final AuditLog auditLog;
     private final ApplicationEventPublisher events;
 
-    PhaseEndRecorder(Initiatives initiatives, InAppNotifications inAppNotifications, AuditLog auditLog, ApplicationEventPublisher events) {
+    PhaseEndRecorder(
+            Initiatives initiatives,
+            InAppNotifications inAppNotifications,
+            AuditLog auditLog,
+            ApplicationEventPublisher events) {
         this.initiatives = initiatives;
         this.inAppNotifications = inAppNotifications;
         this.auditLog = auditLog;

@@ -2,9 +2,9 @@ package org.hito.creation.phase;
 
 import java.time.LocalDate;
 import java.util.UUID;
-import org.hito.audit.AuditStream;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.hito.initiative.Initiatives;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;

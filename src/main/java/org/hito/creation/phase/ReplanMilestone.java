@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.audit.ChangeLog;
-import org.hito.audit.AuditLog;
-import org.hito.audit.AuditEntry;
 import org.hito.command.CommandRoute;
 import org.hito.command.EditField;
 import org.hito.command.InlineEdit;
@@ -168,7 +168,8 @@ public class ReplanMilestone implements InputCommand<Initiative, ReplanMilestone
     private void applyMove(UUID id, Move move) {
         changes.store(id, move, currentUser.get().person(), clock.instant());
         plannedDates.reschedule(id, move.phase(), move.to());
-        inAppNotifications.withdraw(NotifyDelay.EVENT, id, Map.of("milestone", move.phase().milestone()));
+        inAppNotifications.withdraw(
+                NotifyDelay.EVENT, id, Map.of("milestone", move.phase().milestone()));
     }
 
     private List<Move> move(Initiative initiative, NewDate wanted) {

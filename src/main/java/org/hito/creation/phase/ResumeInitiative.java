@@ -4,17 +4,17 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
-import org.hito.audit.AuditStream;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.None;
 import org.hito.command.ReasonAndDateRequest;
-import org.hito.initiative.InitiativeHoldExpired;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.InitiativeHoldExpired;
 import org.hito.initiative.InitiativeResumed;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Initiatives;
@@ -71,7 +71,9 @@ public class ResumeInitiative implements InputCommand<Initiative, ReasonAndDateR
     @Override
     public Permission precondition(Initiative initiative) {
         return Permission.granted()
-                .unless(initiative.status() != InitiativeStatus.ON_HOLD, () -> new StateConflict("problem.not-on-hold"));
+                .unless(
+                        initiative.status() != InitiativeStatus.ON_HOLD,
+                        () -> new StateConflict("problem.not-on-hold"));
     }
 
     @Override

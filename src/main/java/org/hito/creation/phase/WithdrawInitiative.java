@@ -3,9 +3,9 @@ package org.hito.creation.phase;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.audit.AuditStream;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
@@ -38,7 +38,12 @@ public class WithdrawInitiative implements InputCommand<Initiative, ReasonAndDat
     private final InitiativeAccess access;
 
     WithdrawInitiative(
-            LifecycleTransition turn, Holds holds, PhaseEndRecorder ends, AuditLog auditLog, Clock clock, InitiativeAccess access) {
+            LifecycleTransition turn,
+            Holds holds,
+            PhaseEndRecorder ends,
+            AuditLog auditLog,
+            Clock clock,
+            InitiativeAccess access) {
         this.turn = turn;
         this.holds = holds;
         this.ends = ends;

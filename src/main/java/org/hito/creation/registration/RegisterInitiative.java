@@ -2,9 +2,9 @@ package org.hito.creation.registration;
 
 import java.util.Map;
 import java.util.UUID;
-import org.hito.audit.AuditStream;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.hito.creation.phase.PhaseModels;
 import org.hito.creation.phase.Registrations;
 import org.hito.initiative.Initiative;

@@ -9,9 +9,9 @@ import org.hito.form.FormField;
 import org.hito.form.GridView;
 import org.hito.organisation.enrolment.AdmissionPreview;
 import org.hito.organisation.enrolment.Eligibility;
-import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.ChainLink;
+import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.sheet.OrganisationRowsReader;
 import org.hito.platform.NameNormaliser;
 import org.hito.spreadsheet.upload.UploadedFile;
@@ -50,7 +50,9 @@ class ParticipantGridRows implements GridRows {
                 rows.valueStream().map(it -> facts(it, firmsOnly)).toList();
         Map<OrganisationFacts, AdmissionPreview.Outcome> outcomes = admission.of(
                 initiative,
-                facts.stream().filter(it -> !NameNormaliser.of(it.name()).isEmpty()).toList());
+                facts.stream()
+                        .filter(it -> !NameNormaliser.of(it.name()).isEmpty())
+                        .toList());
         Map<Integer, GridView.Verdict> verdicts = new HashMap<>();
         for (int i = 0; i < facts.size(); i++) {
             AdmissionPreview.Outcome outcome = outcomes.get(facts.get(i));

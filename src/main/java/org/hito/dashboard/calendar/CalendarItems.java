@@ -121,7 +121,8 @@ public class CalendarItems {
 
     private Stream<CalendarItem> conditions(CalendarQuery days) {
         return conditions.pending(days.firstDays(), days.lastDays(), days.most()).stream()
-                .map(it -> allDayEntry(Kind.CONDITION, it.id().toString(), it.due(), it.text(), "/conditions/" + it.id()));
+                .map(it ->
+                        allDayEntry(Kind.CONDITION, it.id().toString(), it.due(), it.text(), "/conditions/" + it.id()));
     }
 
     /** The task list is sorted by due date, so it is read only from the first day to the last. */

@@ -89,7 +89,8 @@ public class SimulateDeparture {
         Map<String, String> registered = new HashMap<>();
         ground.actors()
                 .forEach(it -> registered.putIfAbsent(
-                        institutionNameMatcher.key(it.actor().name()), it.actor().name()));
+                        institutionNameMatcher.key(it.actor().name()),
+                        it.actor().name()));
         Map<String, String> known = new HashMap<>();
         ground.seats().values().stream()
                 .flatMap(Collection::stream)
@@ -117,25 +118,33 @@ public class SimulateDeparture {
         InstitutionNameMatcher institutionNameMatcher = ground.spellings();
         List<BodyAfterDeparture> left = ground.seats().entrySet().stream()
                 .map(it -> BodyAfterDeparture.of(
-                        it.getKey(), it.getValue(), seat -> institutionNameMatcher.key(seat).equals(key), ground.directors()))
+                        it.getKey(),
+                        it.getValue(),
+                        seat -> institutionNameMatcher.key(seat).equals(key),
+                        ground.directors()))
                 .toList();
         List<Contribution> lost = ground.expected().stream()
                 .filter(it -> institutionNameMatcher.key(it.contributor()).equals(key))
                 .toList();
         return new DepartureImpact(
                 name,
-                left.stream().filter(BodyAfterDeparture::affected).map(this::body).toList(),
+                left.stream()
+                        .filter(BodyAfterDeparture::affected)
+                        .map(this::body)
+                        .toList(),
                 sums(ground.expected(), lost),
                 money(ground, lost),
                 matters.of(ground, left, it -> institutionNameMatcher.key(it).equals(key)),
                 votes.of(ground.votes(), it -> institutionNameMatcher.key(it).equals(key)),
                 ground.projectsAtWork().stream()
                         .flatMap(project -> project.partners().stream()
-                                .filter(it -> institutionNameMatcher.key(it.name()).equals(key))
+                                .filter(it ->
+                                        institutionNameMatcher.key(it.name()).equals(key))
                                 .map(it -> new LostPart(project.id(), project.name(), it.part())))
                         .toList(),
                 ground.actors().stream()
-                        .filter(it -> institutionNameMatcher.key(it.actor().name()).equals(key))
+                        .filter(it ->
+                                institutionNameMatcher.key(it.actor().name()).equals(key))
                         .flatMap(it -> it.commitments().stream())
                         .filter(it -> it.until() == null || !calendar.past(it.until()))
                         .map(it -> new LostCommitment(it.kind(), it.description(), it.until()))

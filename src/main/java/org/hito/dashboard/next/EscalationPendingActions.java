@@ -28,7 +28,12 @@ class EscalationPendingActions implements PendingActions {
     private final CommunityCalendar calendar;
     private final NoticePeriod notice;
 
-    EscalationPendingActions(Escalations escalations, Bodies bodies, ItemTitles titles, CommunityCalendar calendar, NoticePeriod notice) {
+    EscalationPendingActions(
+            Escalations escalations,
+            Bodies bodies,
+            ItemTitles titles,
+            CommunityCalendar calendar,
+            NoticePeriod notice) {
         this.escalations = escalations;
         this.bodies = bodies;
         this.titles = titles;
@@ -50,7 +55,9 @@ class EscalationPendingActions implements PendingActions {
         args.put("until", escalation.until() == null ? "" : escalation.until().toString());
         if (escalation.rung() == EscalationLevel.ADMINISTRATOR) {
             // Administrators see neither matters nor projects, but they can make sure that a person is responsible.
-            args.put("title", openItem.body() == null ? "" : bodies.get(openItem.body()).name());
+            args.put(
+                    "title",
+                    openItem.body() == null ? "" : bodies.get(openItem.body()).name());
             return new PendingAction(
                     "portfolio.left." + (openItem.body() == null ? "ADMINISTRATOR" : "ADMINISTRATOR.body"),
                     args,
@@ -59,11 +66,14 @@ class EscalationPendingActions implements PendingActions {
         args.put("title", titles.say(openItem.title()));
         if (openItem.kind() == OpenItemFinder.Kind.MATTER && openItem.body() != null) {
             // The deadline is for convening. The session itself must respect the notice period.
-            args.put("earliest", notice.firstDay(bodies.get(openItem.body()).rule()).toString());
+            args.put(
+                    "earliest",
+                    notice.firstDay(bodies.get(openItem.body()).rule()).toString());
         }
         boolean late = escalation.until() != null && calendar.past(escalation.until());
         return new PendingAction(
-                "portfolio.left." + escalation.rung() + (openItem.noQuorum() ? ".no-quorum" : "") + (late ? ".late" : ""),
+                "portfolio.left." + escalation.rung() + (openItem.noQuorum() ? ".no-quorum" : "")
+                        + (late ? ".late" : ""),
                 args,
                 path(openItem));
     }

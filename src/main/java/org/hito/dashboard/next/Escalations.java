@@ -136,7 +136,8 @@ public class Escalations {
             // A vacant level is skipped at once.
             if (!holders.isEmpty() && !calendar.dayOf(told).isAfter(calendar.today())) {
                 told = deadline(told);
-                charges.add(new Escalation(left, rung, holders, rung == EscalationLevel.ADMINISTRATOR ? null : calendar.dayOf(told)));
+                charges.add(new Escalation(
+                        left, rung, holders, rung == EscalationLevel.ADMINISTRATOR ? null : calendar.dayOf(told)));
             }
         }
         return charges;

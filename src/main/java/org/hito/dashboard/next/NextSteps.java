@@ -20,12 +20,12 @@ import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.PageLimit;
-import org.hito.workflow.task.TaskOperations;
 import org.hito.workflow.task.MyTasks;
-import org.hito.workflow.task.TaskNames;
-import org.hito.workflow.task.TaskRow;
 import org.hito.workflow.task.TaskCaptions;
 import org.hito.workflow.task.TaskCaptions.TaskCaption;
+import org.hito.workflow.task.TaskNames;
+import org.hito.workflow.task.TaskOperations;
+import org.hito.workflow.task.TaskRow;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -148,8 +148,8 @@ public class NextSteps {
         Set<String> mine = myTasks.page(initiative, MyTasks.Scope.BOTH, null, PageLimit.MAX).items().stream()
                 .map(MyTasks.TaskView::id)
                 .collect(Collectors.toSet());
-        Map<String, Set<UUID>> who =
-                taskAssigneeFinder.of(grouped.values().stream().flatMap(List::stream).toList());
+        Map<String, Set<UUID>> who = taskAssigneeFinder.of(
+                grouped.values().stream().flatMap(List::stream).toList());
         Map<UUID, PersonView> names =
                 people.all(who.values().stream().flatMap(Set::stream).collect(Collectors.toSet()));
         Map<String, TaskCaption> about =

@@ -185,6 +185,8 @@ public class OpenItemFinder {
     }
 
     private List<OpenItem> read(StatementSpec query) {
-        return query.param("today", calendar.today()).query(Rows.of(OpenItem.class)).list();
+        return query.param("today", calendar.today())
+                .query(Rows.of(OpenItem.class))
+                .list();
     }
 }

@@ -35,7 +35,8 @@ public class AchievementRows {
     /** The totals. If only some initiatives have a business base, its share says how many they are. */
     public List<Headline> totalHeadlines(ReportAchievements achievements) {
         List<Item> items = achievements.initiatives();
-        long withBase = items.stream().filter(it -> it.numbers().baseFirms() > 0).count();
+        long withBase =
+                items.stream().filter(it -> it.numbers().baseFirms() > 0).count();
         return headlines(achievements.total(), withBase, items.size());
     }
 

@@ -2,8 +2,8 @@ package org.hito.dashboard.report;
 
 import java.util.List;
 import org.hito.council.decision.Decision;
-import org.hito.dashboard.timeline.Timeline;
 import org.hito.dashboard.report.PendingDecisions.PendingDecision;
+import org.hito.dashboard.timeline.Timeline;
 import org.hito.operation.year.RunningYear;
 import org.hito.organisation.register.RegisteredParticipant;
 import org.hito.project.register.ProjectSummary;

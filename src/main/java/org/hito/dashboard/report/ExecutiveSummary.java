@@ -9,10 +9,10 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.dashboard.timeline.Timeline;
 import org.hito.dashboard.report.PendingDecisions.PendingDecision;
 import org.hito.dashboard.status.Health.Money;
 import org.hito.dashboard.status.Level;
+import org.hito.dashboard.timeline.Timeline;
 import org.hito.finance.totals.BudgetLineTotal;
 
 /**

@@ -7,8 +7,8 @@ import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import org.hito.dashboard.timeline.Timeline;
 import org.hito.dashboard.status.Health.Money;
+import org.hito.dashboard.timeline.Timeline;
 import org.springframework.stereotype.Component;
 
 /** The money tables of the executive summary. A reader can check every total from the numbers in its table. */

@@ -7,15 +7,15 @@ import java.util.Objects;
 import java.util.function.Function;
 import org.hito.council.item.ItemTitles;
 import org.hito.dashboard.MilestoneSlippage;
-import org.hito.dashboard.timeline.Timeline;
-import org.hito.dashboard.timeline.MilestoneForecaster.MilestoneForecast;
-import org.hito.dashboard.timeline.MilestoneForecaster.ForecastBasis;
 import org.hito.dashboard.status.Health;
+import org.hito.dashboard.timeline.MilestoneForecaster.ForecastBasis;
+import org.hito.dashboard.timeline.MilestoneForecaster.MilestoneForecast;
+import org.hito.dashboard.timeline.Timeline;
 import org.hito.finance.totals.BudgetLineTotal;
+import org.hito.initiative.ClosureOutcomes;
 import org.hito.initiative.InitiativeList;
 import org.hito.initiative.MilestonePlan.Move;
 import org.hito.initiative.Phase;
-import org.hito.initiative.ClosureOutcomes;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.year.RunningYear;
 import org.hito.organisation.register.FirmSize;
@@ -131,7 +131,8 @@ class ReportRows {
     private List<Object> milestone(Timeline.Line line, MilestoneForecast milestoneForecast) {
         Phase phase = milestoneForecast.milestone().phase();
         if (milestoneForecast.milestone().broughtIn()) {
-            return row(phase, null, null, milestoneForecast.reached(), null, null, text.get("platform.phase.elsewhere"));
+            return row(
+                    phase, null, null, milestoneForecast.reached(), null, null, text.get("platform.phase.elsewhere"));
         }
         Move move = milestoneSlippage.of(line.initiative(), phase);
         return row(
@@ -189,7 +190,9 @@ class ReportRows {
     }
 
     private List<Object> project(Timeline.Line line, ProjectSummary project) {
-        String settlement = line.initiative().status().open() ? null : settled.recordedOutcomeText(project.initiative(), project.id());
+        String settlement = line.initiative().status().open()
+                ? null
+                : settled.recordedOutcomeText(project.initiative(), project.id());
         return row(
                 project.name(),
                 text.get("ProjectStage." + project.stage()),

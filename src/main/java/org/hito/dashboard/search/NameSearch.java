@@ -1,6 +1,6 @@
 package org.hito.dashboard.search;
-import io.swagger.v3.oas.annotations.media.Schema;
 
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -102,7 +102,8 @@ public class NameSearch {
     private List<InitiativeList.Row> initiatives(String text, int limit) {
         InitiativeList.Filter filter = new InitiativeList.Filter(null, null, text, false, false);
         String begin = NameNormaliser.of(text);
-        Predicate<InitiativeList.Row> begins = it -> NameNormaliser.of(it.name()).startsWith(begin);
+        Predicate<InitiativeList.Row> begins =
+                it -> NameNormaliser.of(it.name()).startsWith(begin);
         List<InitiativeList.Row> first = list.page(filter, null, limit).items();
         // the list is sorted by name, so a cursor at the text finds the names that start with it
         String there =

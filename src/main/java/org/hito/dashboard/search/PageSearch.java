@@ -19,8 +19,8 @@ import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.InitiativeList;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.SectionPage;
-import org.hito.platform.web.PageLayout;
 import org.hito.platform.web.MainMenu;
+import org.hito.platform.web.PageLayout;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -123,7 +123,8 @@ class PageSearch {
         }
         List<Initiative> found = initiatives.all(ids);
         Map<UUID, Sight> sights = access.sights(found);
-        Map<UUID, RestrictedDocuments> recusals = sights.containsValue(Sight.BODY) ? rounds.restrictedDocuments(ids) : Map.of();
+        Map<UUID, RestrictedDocuments> recusals =
+                sights.containsValue(Sight.BODY) ? rounds.restrictedDocuments(ids) : Map.of();
         return found.stream()
                 .sorted(Comparator.comparingInt(it -> ids.indexOf(it.id())))
                 .map(it -> {

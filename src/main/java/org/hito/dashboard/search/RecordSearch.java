@@ -111,7 +111,8 @@ class RecordSearch {
             return List.of();
         }
         boolean auditor = people.current().has(Role.AUDITOR);
-        UserScope scope = RequestCache.read(new ScopeOf(people.current().id()), () -> new UserScope(jdbc, access, auditor));
+        UserScope scope =
+                RequestCache.read(new ScopeOf(people.current().id()), () -> new UserScope(jdbc, access, auditor));
         String union = chosen.stream().map(it -> select.apply(it, scope)).collect(Collectors.joining(" UNION ALL "));
         List<SearchHit> hits = scope.applyTo(jdbc.sql(
                         """

@@ -41,7 +41,8 @@ record SearchTerms(List<SearchWord> words) {
     /** The {@code LIKE} patterns to look up in a trigram index. It can find one or two letters only at the start of a word. */
     List<String> indexPatterns() {
         List<String> patterns = SearchPatterns.mostSelective(stems());
-        List<String> indexed = patterns.stream().filter(SearchPatterns::isIndexed).toList();
+        List<String> indexed =
+                patterns.stream().filter(SearchPatterns::isIndexed).toList();
         return indexed.isEmpty()
                 ? patterns.stream().map(it -> "% " + it.substring(1)).toList()
                 : indexed;

@@ -20,8 +20,8 @@ import org.hito.initiative.Initiatives;
 import org.hito.operation.goal.WorkKind;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.year.RunningYear;
-import org.hito.platform.CommunityCalendar;
 import org.hito.platform.AsOfTime;
+import org.hito.platform.CommunityCalendar;
 import org.hito.platform.past.AsOfReader;
 import org.hito.project.register.ProjectList;
 import org.hito.project.register.ProjectStatus;
@@ -81,8 +81,9 @@ public class RecordStatuses {
         if (sights.isEmpty()) {
             return List.of();
         }
-        Map<UUID, RestrictedDocuments> recusals =
-                sights.containsValue(Sight.BODY) ? asOfReader.now(() -> rounds.restrictedDocuments(sights.keySet())) : Map.of();
+        Map<UUID, RestrictedDocuments> recusals = sights.containsValue(Sight.BODY)
+                ? asOfReader.now(() -> rounds.restrictedDocuments(sights.keySet()))
+                : Map.of();
         Map<UUID, List<ProjectSummary>> projectsOf = readableProjects(sights.keySet());
         Thresholds thresholds = new Thresholds(decisions);
         List<RecordStatus> records = new ArrayList<>();
@@ -109,8 +110,8 @@ public class RecordStatuses {
     private Map<UUID, List<ProjectSummary>> readableProjects(Set<UUID> ids) {
         List<ProjectSummary> found = new ArrayList<>(projects.in(ids));
         if (AsOfTime.read() != null) {
-            Set<UUID> readable = asOfReader.now(
-                    () -> projects.visibleAmong(found.stream().map(ProjectSummary::id).toList()));
+            Set<UUID> readable = asOfReader.now(() ->
+                    projects.visibleAmong(found.stream().map(ProjectSummary::id).toList()));
             found.removeIf(it -> !readable.contains(it.id()));
         }
         return found.stream()

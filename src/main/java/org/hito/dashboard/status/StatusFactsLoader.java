@@ -21,8 +21,8 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.RequestCache;
 import org.hito.project.register.RunningProject;
 import org.hito.project.register.RunningProjects;
-import org.hito.results.reading.RatedIndicator;
 import org.hito.results.reading.RateIndicators;
+import org.hito.results.reading.RatedIndicator;
 import org.hito.workflow.task.TaskOperations;
 import org.springframework.stereotype.Component;
 

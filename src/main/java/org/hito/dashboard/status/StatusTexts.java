@@ -27,7 +27,12 @@ class StatusTexts {
     private final TaskNames taskNames;
     private final ItemTitles titles;
 
-    StatusTexts(MessageSource messages, DateFormatter dateFormatter, Amounts amounts, TaskNames taskNames, ItemTitles titles) {
+    StatusTexts(
+            MessageSource messages,
+            DateFormatter dateFormatter,
+            Amounts amounts,
+            TaskNames taskNames,
+            ItemTitles titles) {
         this.messages = messages;
         this.dateFormatter = dateFormatter;
         this.amounts = amounts;

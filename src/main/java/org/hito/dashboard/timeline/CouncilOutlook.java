@@ -11,8 +11,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.hito.command.Commands;
-import org.hito.council.upcoming.NextSessions;
-import org.hito.council.upcoming.NextSessions.Next;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
 import org.hito.council.item.Item;
@@ -24,6 +22,8 @@ import org.hito.council.session.ProposeForAgenda;
 import org.hito.council.session.ProposeForAgenda.AgendaCandidates;
 import org.hito.council.session.SessionAccess;
 import org.hito.council.session.WithdrawProposal;
+import org.hito.council.upcoming.NextSessions;
+import org.hito.council.upcoming.NextSessions.Next;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeList;
 import org.hito.initiative.Initiatives;
@@ -191,7 +191,8 @@ public class CouncilOutlook {
                         .toList());
     }
 
-    private List<Matter> matters(List<Item> items, Map<UUID, String> names, Map<UUID, UUID> open, AgendaCandidates agendaCandidates) {
+    private List<Matter> matters(
+            List<Item> items, Map<UUID, String> names, Map<UUID, UUID> open, AgendaCandidates agendaCandidates) {
         List<Matter> matters = new ArrayList<>();
         for (Item item : items) {
             UUID initiative = item.initiative();
@@ -204,7 +205,8 @@ public class CouncilOutlook {
                         name,
                         voting ? "/rounds/" + open.get(item.id()) : "/initiatives/" + initiative,
                         agendaCandidates.proposed().get(item.id()),
-                        commands.permits(ProposeForAgenda.class, new ProposeForAgenda.Candidate(item, agendaCandidates)),
+                        commands.permits(
+                                ProposeForAgenda.class, new ProposeForAgenda.Candidate(item, agendaCandidates)),
                         commands.permits(
                                 WithdrawProposal.class,
                                 new WithdrawProposal.Proposed(

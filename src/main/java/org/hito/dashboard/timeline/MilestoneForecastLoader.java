@@ -10,10 +10,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Function;
-import org.hito.council.upcoming.NextSessions.Next;
 import org.hito.council.round.RoundList.Open;
-import org.hito.dashboard.timeline.MilestoneForecaster.Progress;
+import org.hito.council.upcoming.NextSessions.Next;
 import org.hito.dashboard.timeline.MilestoneForecaster.MilestoneForecast;
+import org.hito.dashboard.timeline.MilestoneForecaster.Progress;
 import org.hito.initiative.InitiativeList.Row;
 import org.hito.initiative.Phase;
 import org.hito.platform.CommunityCalendar;
@@ -32,7 +32,8 @@ class MilestoneForecastLoader {
     private final CommunityCalendar calendar;
     private final WorkingDays days;
 
-    MilestoneForecastLoader(PhaseDurations phaseDurations, Models models, CommunityCalendar calendar, WorkingDays days) {
+    MilestoneForecastLoader(
+            PhaseDurations phaseDurations, Models models, CommunityCalendar calendar, WorkingDays days) {
         this.phaseDurations = phaseDurations;
         this.models = models;
         this.calendar = calendar;
@@ -46,7 +47,8 @@ class MilestoneForecastLoader {
      * @param votes the open rounds
      * @param sessions the next convened session of each initiative's council, if any
      */
-    Map<UUID, List<MilestoneForecast>> of(List<Row> rows, List<TaskRow> open, List<Open> votes, Map<UUID, Next> sessions) {
+    Map<UUID, List<MilestoneForecast>> of(
+            List<Row> rows, List<TaskRow> open, List<Open> votes, Map<UUID, Next> sessions) {
         Map<UUID, List<TaskRow>> openBy =
                 open.stream().collect(groupingBy(it -> Objects.requireNonNull(it.initiative())));
 

@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import org.hito.council.round.RoundList;
 import org.hito.council.upcoming.NextSessions;
 import org.hito.council.upcoming.NextSessions.Next;
-import org.hito.council.round.RoundList;
 import org.hito.initiative.ExpectedMilestoneDate;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeList;
@@ -30,7 +30,11 @@ class MilestoneForecastProvider implements ExpectedMilestoneDate {
     private final MilestoneForecastLoader reckon;
 
     MilestoneForecastProvider(
-            InitiativeList list, TaskOperations tasks, RoundList rounds, NextSessions sessions, MilestoneForecastLoader reckon) {
+            InitiativeList list,
+            TaskOperations tasks,
+            RoundList rounds,
+            NextSessions sessions,
+            MilestoneForecastLoader reckon) {
         this.list = list;
         this.tasks = tasks;
         this.rounds = rounds;

@@ -100,7 +100,8 @@ public final class MilestoneForecaster {
     }
 
     private MilestoneForecast reached(Milestone it) {
-        return new MilestoneForecast(it, it.decided() == null ? null : calendar.dayOf(it.decided()), null, null, 0, 0, 0);
+        return new MilestoneForecast(
+                it, it.decided() == null ? null : calendar.dayOf(it.decided()), null, null, 0, 0, 0);
     }
 
     private static MilestoneForecast unknown(Milestone it, InitiativeList.Row initiative) {
@@ -121,10 +122,18 @@ public final class MilestoneForecaster {
         if (it.status() == MilestoneStatus.HELD || it.status() == MilestoneStatus.SUBMITTED && progress.left() == 0) {
             // adjourned, or not voted on yet: the next step is a session
             LocalDate meets = progress.session();
-            return new MilestoneForecast(it, null, meets, meets == null ? ForecastBasis.NO_SESSION : ForecastBasis.SESSION, 0, progress.steps(), 0);
+            return new MilestoneForecast(
+                    it,
+                    null,
+                    meets,
+                    meets == null ? ForecastBasis.NO_SESSION : ForecastBasis.SESSION,
+                    0,
+                    progress.steps(),
+                    0);
         }
         if (!running) {
-            return new MilestoneForecast(it, null, notBeforePlanned(it, days.plus(from, own)), ForecastBasis.AFTER, 0, 0, own);
+            return new MilestoneForecast(
+                    it, null, notBeforePlanned(it, days.plus(from, own)), ForecastBasis.AFTER, 0, 0, own);
         }
         int took = usual.getOrDefault(it.phase(), Math.max(1, own));
         int steps = Math.max(1, progress.steps());

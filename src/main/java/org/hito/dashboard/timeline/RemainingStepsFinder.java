@@ -58,7 +58,10 @@ class RemainingStepsFinder {
                 .map(it -> models.defaultPath(it.processDefinition(), it.element()))
                 .sorted(Comparator.<List<String>>comparingInt(List::size).reversed())
                 .forEach(ahead::addAll);
-        return ahead.stream().filter(SUBMIT::contains).findFirst().map(last -> new RemainingSteps(last, missingSteps(open, mine, ahead)));
+        return ahead.stream()
+                .filter(SUBMIT::contains)
+                .findFirst()
+                .map(last -> new RemainingSteps(last, missingSteps(open, mine, ahead)));
     }
 
     /** The open steps, followed by the later ones up to the submission. */
@@ -78,8 +81,8 @@ class RemainingStepsFinder {
         ahead.stream()
                 .takeWhile(it -> !SUBMIT.contains(it))
                 .filter(it -> !now.contains(it))
-                .map(it ->
-                        new MissingStep(models.labelIn(definition, it, locale), requiredDocuments(definition, TaskRow.kebab(it)), null))
+                .map(it -> new MissingStep(
+                        models.labelIn(definition, it, locale), requiredDocuments(definition, TaskRow.kebab(it)), null))
                 .forEach(lacks::add);
         return lacks;
     }
@@ -89,7 +92,8 @@ class RemainingStepsFinder {
     /** Cached, because many initiatives have the same steps left. */
     private List<String> requiredDocuments(String definition, String form) {
         return RequestCache.read(
-                new FormCacheKey(definition, form, LocaleContextHolder.getLocale().getLanguage()),
+                new FormCacheKey(
+                        definition, form, LocaleContextHolder.getLocale().getLanguage()),
                 () -> loadRequiredDocuments(definition, form));
     }
 
@@ -110,6 +114,7 @@ class RemainingStepsFinder {
     }
 
     private static Stream<FormField> withDescendants(FormField field) {
-        return Stream.concat(Stream.of(field), field.children().stream().flatMap(RemainingStepsFinder::withDescendants));
+        return Stream.concat(
+                Stream.of(field), field.children().stream().flatMap(RemainingStepsFinder::withDescendants));
     }
 }

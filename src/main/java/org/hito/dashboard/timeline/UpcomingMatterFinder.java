@@ -25,9 +25,9 @@ import org.hito.project.register.ProjectList;
 import org.hito.project.register.ProjectSummary;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.indicator.Indicators;
-import org.hito.workflow.task.TaskOperations;
 import org.hito.workflow.task.MyTasks;
 import org.hito.workflow.task.TaskNames;
+import org.hito.workflow.task.TaskOperations;
 import org.hito.workflow.task.TaskRow;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
@@ -142,7 +142,8 @@ class UpcomingMatterFinder {
 
     /** Without a baseline, the year's effect on an indicator cannot be measured. */
     private MissingStep baseline(Indicator it) {
-        return new MissingStep(translate("portfolio.ahead.baseline", it.name()), List.of(), "/indicators/" + it.id() + "/baseline");
+        return new MissingStep(
+                translate("portfolio.ahead.baseline", it.name()), List.of(), "/indicators/" + it.id() + "/baseline");
     }
 
     /** Projects in formulation that are large enough for the council to decide on their funding. */
@@ -160,7 +161,8 @@ class UpcomingMatterFinder {
                 .toList();
     }
 
-    private UpcomingMatter project(ProjectSummary project, Initiative initiative, List<TaskRow> work, Set<String> mine) {
+    private UpcomingMatter project(
+            ProjectSummary project, Initiative initiative, List<TaskRow> work, Set<String> mine) {
         return coming(
                 Kind.PROJECT,
                 project.name(),
@@ -168,8 +170,8 @@ class UpcomingMatterFinder {
                 null,
                 "/projects/" + project.id(),
                 work.stream()
-                        .map(it ->
-                                new MissingStep(names.of(it), List.of(), mine.contains(it.id()) ? "/tasks/" + it.id() : null))
+                        .map(it -> new MissingStep(
+                                names.of(it), List.of(), mine.contains(it.id()) ? "/tasks/" + it.id() : null))
                         .toList());
     }
 
@@ -200,7 +202,12 @@ class UpcomingMatterFinder {
     }
 
     private static UpcomingMatter coming(
-            Kind kind, String name, Initiative initiative, @Nullable LocalDate due, String path, List<MissingStep> lacks) {
+            Kind kind,
+            String name,
+            Initiative initiative,
+            @Nullable LocalDate due,
+            String path,
+            List<MissingStep> lacks) {
         return new UpcomingMatter(kind, name, initiative.id(), initiative.name(), due, path, lacks);
     }
 }

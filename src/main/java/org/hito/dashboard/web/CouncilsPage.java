@@ -1,7 +1,6 @@
 package org.hito.dashboard.web;
 
 import java.util.List;
-import org.hito.council.upcoming.SessionSchedule;
 import org.hito.council.body.Bodies;
 import org.hito.council.decision.DecisionFilter;
 import org.hito.council.decision.DecisionRegister;
@@ -9,6 +8,7 @@ import org.hito.council.minutes.Minutes;
 import org.hito.council.minutes.MinutesList;
 import org.hito.council.round.RoundList;
 import org.hito.council.round.RoundStatus;
+import org.hito.council.upcoming.SessionSchedule;
 import org.hito.dashboard.StartPage;
 import org.hito.initiative.InitiativeList;
 import org.jspecify.annotations.Nullable;

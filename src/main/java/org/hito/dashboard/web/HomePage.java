@@ -95,7 +95,8 @@ class HomePage {
     }
 
     /** The delay of an initiative is shown with its status; the notification stays in the task list. */
-    private static boolean isShownInSummary(InAppNotifications.InAppNotification inAppNotification, List<InitiativeRows.Line> shown) {
+    private static boolean isShownInSummary(
+            InAppNotifications.InAppNotification inAppNotification, List<InitiativeRows.Line> shown) {
         return inAppNotification.event().equals(DELAY)
                 && shown.stream().anyMatch(it -> it.row().id().equals(inAppNotification.initiative()));
     }

@@ -2,13 +2,13 @@ package org.hito.dashboard.web;
 
 import java.util.List;
 import org.hito.dashboard.InitiativeOverview;
-import org.hito.initiative.OverviewFollowUps;
 import org.hito.initiative.ClosureSummaries;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.MilestonePlanHistory;
+import org.hito.initiative.OverviewFollowUps;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Ids;
 import org.hito.platform.web.DateFormatter;

@@ -47,7 +47,10 @@ class InitiativesPage {
                 .column("name", it -> it.row().name())
                 .column("stage", it -> it.row().whole() ? it.row().status() : null)
                 .column("phase", it -> it.row().whole() ? it.row().phase() : null)
-                .column("director", it -> it.row().whole() ? it.row().leader() : null, InitiativeList.DirectorNames::director)
+                .column(
+                        "director",
+                        it -> it.row().whole() ? it.row().leader() : null,
+                        InitiativeList.DirectorNames::director)
                 .column("status", it -> it.health(), it -> ListExport.text("health.level." + it.overall()))
                 .column("reasons", it -> it.health(), it -> it.reasons().stream()
                         .map(Health.Reason::text)

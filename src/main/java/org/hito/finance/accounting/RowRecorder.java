@@ -14,8 +14,8 @@ import org.hito.finance.contribution.FundedProjectLookup;
 import org.hito.finance.contribution.RecordReceipt;
 import org.hito.finance.contribution.SpendContribution;
 import org.hito.finance.ledger.Movement;
-import org.hito.platform.PlausibilityWarnings;
 import org.hito.platform.InvalidData;
+import org.hito.platform.PlausibilityWarnings;
 import org.hito.platform.ProblemException;
 import org.hito.platform.Savepoints;
 import org.hito.spreadsheet.mapping.Message;
@@ -68,7 +68,8 @@ class RowRecorder {
     ReportedRow record(AccountingRow row, Consumer<UUID> onEntry) {
         try {
             onEntry.accept(savepoints.run(() -> submit(row)));
-            return new ReportedRow(row.number(), RowOutcome.NEW, row.values(), null, List.of(), null, PlausibilityWarnings.take());
+            return new ReportedRow(
+                    row.number(), RowOutcome.NEW, row.values(), null, List.of(), null, PlausibilityWarnings.take());
         } catch (ProblemException refusal) {
             PlausibilityWarnings.take();
             return new ReportedRow(

@@ -77,7 +77,8 @@ public record Contribution(
 
     /** The part that was neither received nor written off, whether or not it is still expected. */
     public BigDecimal unreceived() {
-        return NormalisedNumbers.number(amount.subtract(writtenOff).subtract(received).max(BigDecimal.ZERO));
+        return NormalisedNumbers.number(
+                amount.subtract(writtenOff).subtract(received).max(BigDecimal.ZERO));
     }
 
     /** The part that is still expected. */

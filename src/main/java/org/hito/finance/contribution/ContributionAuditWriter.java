@@ -5,9 +5,9 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.hito.audit.AuditStream;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.hito.finance.ledger.LedgerEntry;
 import org.hito.finance.ledger.Movement;
 import org.jspecify.annotations.Nullable;
@@ -137,7 +137,9 @@ class ContributionAuditWriter {
                 .with("inKind", it.inKind() == null ? null : it.inKind().name())
                 .with("quantity", inKindMeasure == null ? null : inKindMeasure.quantity())
                 .with("unit", inKindMeasure == null ? null : inKindMeasure.unit())
-                .with("valuation", inKindMeasure == null ? null : inKindMeasure.valuation().name())
+                .with(
+                        "valuation",
+                        inKindMeasure == null ? null : inKindMeasure.valuation().name())
                 .with("documents", it.evidence())
                 .with(
                         "receivedAs",

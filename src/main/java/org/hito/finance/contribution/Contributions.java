@@ -153,10 +153,13 @@ public class Contributions {
         if (!rest.isEmpty()) {
             List<Contribution> annulled = new ArrayList<>(table.annulled(initiative, form));
             annulled.removeIf(it -> !Objects.equals(it.project(), project));
-            rest.removeIf(pledgeTerms -> removeMatch(annulled, pledgeTerms, PledgeTerms::hasSameTerms).isPresent());
+            rest.removeIf(pledgeTerms -> removeMatch(annulled, pledgeTerms, PledgeTerms::hasSameTerms)
+                    .isPresent());
         }
         rest.forEach(pledgeTerms -> pledge(initiative, project, form, pledgeTerms));
-        known.stream().filter(it -> movements.countOutsideForm(it.id(), form) == 0).forEach(this::drop);
+        known.stream()
+                .filter(it -> movements.countOutsideForm(it.id(), form) == 0)
+                .forEach(this::drop);
     }
 
     void drop(Contribution it) {

@@ -26,7 +26,11 @@ class EntryLimits {
     private final Amounts amounts;
 
     EntryLimits(
-            LedgerEntries entries, EntryTitles titles, Spendings spendings, FundedProjectLookup projects, Amounts amounts) {
+            LedgerEntries entries,
+            EntryTitles titles,
+            Spendings spendings,
+            FundedProjectLookup projects,
+            Amounts amounts) {
         this.entries = entries;
         this.titles = titles;
         this.spendings = spendings;

@@ -47,11 +47,15 @@ public class FundedProjectLookup {
     }
 
     Permission mayPledge(@Nullable UUID project) {
-        return providerFor(project).map(it -> it.mayPledge(Objects.requireNonNull(project))).orElseGet(Permission::granted);
+        return providerFor(project)
+                .map(it -> it.mayPledge(Objects.requireNonNull(project)))
+                .orElseGet(Permission::granted);
     }
 
     Permission mayMoveMoney(@Nullable UUID project) {
-        return providerFor(project).map(it -> it.mayMoveMoney(Objects.requireNonNull(project))).orElseGet(Permission::granted);
+        return providerFor(project)
+                .map(it -> it.mayMoveMoney(Objects.requireNonNull(project)))
+                .orElseGet(Permission::granted);
     }
 
     Permission maySpend(Contribution of) {
@@ -59,7 +63,9 @@ public class FundedProjectLookup {
     }
 
     Permission mayWithdraw(Contribution contribution) {
-        return providerFor(contribution.project()).map(it -> it.mayWithdraw(contribution)).orElseGet(Permission::granted);
+        return providerFor(contribution.project())
+                .map(it -> it.mayWithdraw(contribution))
+                .orElseGet(Permission::granted);
     }
 
     /** Returns the message key that explains why the contribution's money is frozen and what to do. */
@@ -85,7 +91,9 @@ public class FundedProjectLookup {
     /** Whether the payee is a firm. An initiative never gives money to firms, whatever the purpose (Q21). */
     boolean isFirm(Contribution of, String payee) {
         return firms.of(of.initiative()).test(payee)
-                || providerFor(of.project()).filter(it -> it.paysBeneficiary(of, payee)).isPresent();
+                || providerFor(of.project())
+                        .filter(it -> it.paysBeneficiary(of, payee))
+                        .isPresent();
     }
 
     private Optional<FundedProjects> providerFor(@Nullable UUID project) {

@@ -47,7 +47,8 @@ class MovementDoubts {
             }
             general.checkInvoice(contribution.initiative(), movement.payee(), movement.invoiceNumber());
         } else if (amount.compareTo(contribution.unreceived()) > 0) {
-            plausibilityWarnings.raise("ABOVE_PLEDGE", amounts.of(amount, currency), amounts.of(contribution.unreceived(), currency));
+            plausibilityWarnings.raise(
+                    "ABOVE_PLEDGE", amounts.of(amount, currency), amounts.of(contribution.unreceived(), currency));
         }
         general.checkMovement(contribution.initiative(), contribution.id(), movement.kind(), amount, currency);
     }

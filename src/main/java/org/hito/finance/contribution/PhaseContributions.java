@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.organisation.register.ActorKind;
-import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.Commitment;
 import org.hito.organisation.register.CommitmentKind;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.platform.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -114,7 +114,8 @@ public class PhaseContributions {
 
     /** Records the resources and needs of phase III, replacing the earlier ones. */
     @Transactional(propagation = Propagation.MANDATORY)
-    public void recordResources(UUID initiative, BigDecimal yearlyBudget, BigDecimal years, Collection<SecuredResource> told) {
+    public void recordResources(
+            UUID initiative, BigDecimal yearlyBudget, BigDecimal years, Collection<SecuredResource> told) {
         plans.save(initiative, new ResourcePlan(yearlyBudget, PESOS, years));
         recordResources(initiative, told);
     }
@@ -122,8 +123,8 @@ public class PhaseContributions {
     /** Records the resources of phase III without a resource plan. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void recordResources(UUID initiative, Collection<SecuredResource> told) {
-        Map<String, ParticipantRegister.Part> actors =
-                register.parts(initiative, told.stream().map(SecuredResource::contributor).toList());
+        Map<String, ParticipantRegister.Part> actors = register.parts(
+                initiative, told.stream().map(SecuredResource::contributor).toList());
         List<PledgeTerms> promises = told.stream()
                 .map(it -> it.by(organisation(actors.get(it.contributor())), calendar.today()))
                 .toList();

@@ -4,8 +4,8 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
 import org.hito.form.FormInvalid;
 import org.hito.platform.AfterRequest;
 import org.hito.platform.ProblemException;
@@ -47,8 +47,8 @@ public class RejectedMovementLogger {
         } catch (ProblemException refusal) {
             Optional<String> why = rejectionCode(refusal).filter(it -> amount.isNumber());
             // pages wrap this in their own transaction, whose rollback would discard the entry
-            why.ifPresent(
-                    it -> AfterRequest.then(() -> transaction.executeWithoutResult(status -> auditLog.record(refused.get()
+            why.ifPresent(it ->
+                    AfterRequest.then(() -> transaction.executeWithoutResult(status -> auditLog.record(refused.get()
                             .with("amount", amount.decimalValue())
                             .with("payee", textOrNull(sent.path("payee")))
                             .with("concept", textOrNull(sent.path("concept")))

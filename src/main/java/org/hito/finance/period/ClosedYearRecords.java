@@ -2,11 +2,11 @@ package org.hito.finance.period;
 
 import java.util.List;
 import org.hito.annulment.Annulments;
+import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.RetentionClass;
-import org.hito.audit.record.AuditedRows;
 import org.springframework.stereotype.Component;
 
 /** Declares closed years, and the audit entries about changes to them. */

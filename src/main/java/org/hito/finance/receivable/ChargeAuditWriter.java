@@ -2,9 +2,9 @@ package org.hito.finance.receivable;
 
 import java.time.LocalDate;
 import java.util.Map;
-import org.hito.audit.AuditStream;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.springframework.stereotype.Component;
 
 /** Writes the audit entries about charges and payments. */

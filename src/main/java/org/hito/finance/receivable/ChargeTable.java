@@ -96,7 +96,8 @@ class ChargeTable {
 
     /** Returns all charges of a firm by due date, the paid ones last. */
     List<Charge> ofFirm(UUID organisation) {
-        return statement("SELECT * FROM " + CHARGES + " WHERE organisation = :firm ORDER BY status = 'PAID', pay_by, id")
+        return statement(
+                        "SELECT * FROM " + CHARGES + " WHERE organisation = :firm ORDER BY status = 'PAID', pay_by, id")
                 .param("firm", organisation)
                 .query(ROW)
                 .list();

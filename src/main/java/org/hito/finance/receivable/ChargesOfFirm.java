@@ -7,11 +7,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.hito.initiative.Initiatives;
 import org.hito.initiative.ClosureOutcomes;
+import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamAccess;
-import org.hito.organisation.register.OrganisationProfileSource;
 import org.hito.organisation.register.Organisation;
+import org.hito.organisation.register.OrganisationProfileSource;
 import org.hito.organisation.register.TimelineKind;
 import org.hito.platform.web.Amounts;
 import org.hito.platform.web.DateFormatter;
@@ -71,7 +71,9 @@ class ChargesOfFirm implements OrganisationProfileSource {
 
     @Override
     public List<String> summary(Section section) {
-        return section.figures().isEmpty() ? List.of(text("glance.no-debt")) : OrganisationProfileSource.super.summary(section);
+        return section.figures().isEmpty()
+                ? List.of(text("glance.no-debt"))
+                : OrganisationProfileSource.super.summary(section);
     }
 
     private Optional<Section> section(List<Charge> all, String title, Function<Charge, Line> line) {
@@ -103,8 +105,11 @@ class ChargesOfFirm implements OrganisationProfileSource {
                     path,
                     it.day());
         }
-        String owed =
-                text(words(it), amounts.of(it.left(), it.currency()), dateFormatter.day(it.day()), dateFormatter.day(it.payBy()));
+        String owed = text(
+                words(it),
+                amounts.of(it.left(), it.currency()),
+                dateFormatter.day(it.day()),
+                dateFormatter.day(it.payBy()));
         String collector = it.writtenOff() ? null : settled.recordedOutcomeText(it.initiative(), it.id());
         return new Line(
                 it.serviceName(),

@@ -92,8 +92,8 @@ public final class Ledger {
                 .filter(it -> scope.reaches(it.day()))
                 .map(WriteOff::amount));
         BigDecimal pledged = NormalisedNumbers.number(pledge.amount().subtract(writtenOff));
-        BigDecimal unreceived =
-                NormalisedNumbers.number(pledged.subtract(sum(toDate, LineKind.RECEIPT)).max(BigDecimal.ZERO));
+        BigDecimal unreceived = NormalisedNumbers.number(
+                pledged.subtract(sum(toDate, LineKind.RECEIPT)).max(BigDecimal.ZERO));
         boolean lapsed = pledge.endedOn() != null && scope.reaches(pledge.endedOn());
         return Optional.of(new Account(
                 pledge.id(),

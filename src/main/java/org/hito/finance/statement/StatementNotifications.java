@@ -36,7 +36,11 @@ public class StatementNotifications {
     private final StatementDifferences differences;
     private final InAppNotifications inAppNotifications;
 
-    StatementNotifications(JdbcClient jdbc, IssuedStatements statements, StatementDifferences differences, InAppNotifications inAppNotifications) {
+    StatementNotifications(
+            JdbcClient jdbc,
+            IssuedStatements statements,
+            StatementDifferences differences,
+            InAppNotifications inAppNotifications) {
         this.jdbc = jdbc;
         this.statements = statements;
         this.differences = differences;

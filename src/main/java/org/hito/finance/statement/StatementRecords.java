@@ -6,11 +6,11 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.annulment.Annulments;
 import org.hito.audit.Comparison;
+import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.RetentionClass;
-import org.hito.audit.record.AuditedRows;
 import org.springframework.stereotype.Component;
 
 /**

@@ -59,7 +59,9 @@ public record BudgetLineTotal(
     public static List<BudgetLineTotal> sum(Stream<BudgetLineTotal> all) {
         Map<List<String>, BudgetLineTotal> lines = new HashMap<>();
         all.forEach(it -> lines.merge(
-                List.of(it.currency, NameNormaliser.of(Objects.toString(it.budgetLine, ""))), it, BudgetLineTotal::plus));
+                List.of(it.currency, NameNormaliser.of(Objects.toString(it.budgetLine, ""))),
+                it,
+                BudgetLineTotal::plus));
         return lines.values().stream()
                 .sorted(Comparator.comparing(BudgetLineTotal::currency)
                         .thenComparing(it -> it.operations.add(it.projects).negate())

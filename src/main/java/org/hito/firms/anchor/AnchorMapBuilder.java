@@ -4,8 +4,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.ChainLink;
+import org.hito.organisation.register.ParticipantRegister;
 import org.springframework.stereotype.Component;
 
 /** Builds the diagram of an initiative's anchor firms, placing each firm by its chain link in the register. */

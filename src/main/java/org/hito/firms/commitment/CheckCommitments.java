@@ -5,10 +5,10 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.audit.ChangeLog;
-import org.hito.audit.AuditLog;
-import org.hito.audit.AuditEntry;
 import org.hito.command.CommandRoute;
 import org.hito.command.Edit;
 import org.hito.command.None;
@@ -162,12 +162,7 @@ public class CheckCommitments implements FormCommand<CommitmentWithResult, None>
         table.add(
                 it.id(),
                 new Result(
-                        told.kept(),
-                        told.hours(),
-                        told.amount(),
-                        told.words(),
-                        currentUser.person(),
-                        clock.instant()));
+                        told.kept(), told.hours(), told.amount(), told.words(), currentUser.person(), clock.instant()));
         AuditEntry entry = AuditEntry.of(
                         AuditStream.initiative(it.initiative()),
                         switch (told.kept()) {

@@ -88,8 +88,9 @@ public class Commitments implements SubjectLoader<CommitmentWithResult> {
 
     /** Returns the commitments of a check, in the order of the form's rows. */
     List<CommitmentWithResult> ofCheck(UUID ask) {
-        return withResults(
-                table.commitmentsOfCheck(ask).stream().map(it -> made.find(it).orElseThrow()).toList());
+        return withResults(table.commitmentsOfCheck(ask).stream()
+                .map(it -> made.find(it).orElseThrow())
+                .toList());
     }
 
     private boolean isReadable(StoredCommitment it) {
@@ -98,7 +99,8 @@ public class Commitments implements SubjectLoader<CommitmentWithResult> {
     }
 
     private List<CommitmentWithResult> withResults(List<StoredCommitment> found) {
-        Map<UUID, Result> results = table.results(found.stream().map(StoredCommitment::id).toList());
+        Map<UUID, Result> results =
+                table.results(found.stream().map(StoredCommitment::id).toList());
         return found.stream()
                 .map(it -> new CommitmentWithResult(
                         it.id(),
@@ -115,9 +117,7 @@ public class Commitments implements SubjectLoader<CommitmentWithResult> {
             return result.kept().standing;
         }
         var until = it.commitment().until();
-        return until != null && until.isBefore(calendar.today())
-                ? CommitmentStatus.TO_TELL
-                : CommitmentStatus.RUNNING;
+        return until != null && until.isBefore(calendar.today()) ? CommitmentStatus.TO_TELL : CommitmentStatus.RUNNING;
     }
 
     @Override

@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.firms.commitment.CommitmentWithResult.Result;
 import org.hito.initiative.Initiatives;
-import org.hito.organisation.register.OrganisationProfileSource;
 import org.hito.organisation.register.Organisation;
+import org.hito.organisation.register.OrganisationProfileSource;
 import org.hito.platform.web.Amounts;
 import org.hito.platform.web.DateFormatter;
 import org.jspecify.annotations.Nullable;
@@ -91,7 +91,9 @@ class CommitmentsOfOrganisation implements OrganisationProfileSource {
                 text("CommitmentKind." + it.commitment().kind()),
                 it.commitment().until() == null
                         ? ""
-                        : text("commitment.until", dateFormatter.day(it.commitment().until())));
+                        : text(
+                                "commitment.until",
+                                dateFormatter.day(it.commitment().until())));
         Result result = it.result();
         Stream<String> became = result == null
                 ? Stream.empty()

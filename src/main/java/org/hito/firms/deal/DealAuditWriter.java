@@ -2,9 +2,9 @@ package org.hito.firms.deal;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.hito.audit.AuditStream;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.hito.firms.event.FirmEvent;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;

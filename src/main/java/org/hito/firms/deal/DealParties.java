@@ -10,8 +10,8 @@ import org.hito.firms.need.Need;
 import org.hito.form.FieldError;
 import org.hito.form.FormOption;
 import org.hito.initiative.TeamAccess;
-import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.Organisations;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.springframework.stereotype.Component;
@@ -35,7 +35,9 @@ class DealParties {
     /** The permission to record results: the event must have begun and must not be called off. */
     Permission permission(FirmEvent it) {
         return team.permission(it.initiative())
-                .unless(it.status() == FirmEventStatus.CALLED_OFF, () -> new StateConflict("problem.encounter-called-off"))
+                .unless(
+                        it.status() == FirmEventStatus.CALLED_OFF,
+                        () -> new StateConflict("problem.encounter-called-off"))
                 .and(firmEvents.begun(it))
                 .unless(firmEvents.guests(it.id()).isEmpty(), () -> new StateConflict("problem.nobody-there"));
     }

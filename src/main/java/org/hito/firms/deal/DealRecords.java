@@ -8,12 +8,12 @@ import java.util.Set;
 import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Reading;
+import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.LiveTable;
 import org.hito.audit.record.PageContent;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
-import org.hito.audit.record.AuditedRows;
 import org.hito.initiative.TeamAccess;
 import org.hito.organisation.register.SurvivingOrganisationSql;
 import org.hito.register.Registers;
@@ -52,7 +52,10 @@ class DealRecords implements RecordDeclaration {
                                 "business.deal-recorded",
                                 "business.deal-removed",
                                 "business.sales-told")
-                        .events(DealAuditWriter.DIRECT_RECORDED, DealAuditWriter.DIRECT_CORRECTED, DealAuditWriter.DIRECT_REMOVED)
+                        .events(
+                                DealAuditWriter.DIRECT_RECORDED,
+                                DealAuditWriter.DIRECT_CORRECTED,
+                                DealAuditWriter.DIRECT_REMOVED)
                         .amendable(DealAuditWriter.DEAL, "business.sale-corrected", "business.sale-annulled")
                         .keepsOrganisation("seller", "buyer")
                         .address("/deals/{id}")
@@ -159,7 +162,10 @@ class DealRecords implements RecordDeclaration {
                         .formatted(DEAL_TERMS);
         return new Comparison(
                         DealAuditWriter.DEAL,
-                        Set.of(DealAuditWriter.DIRECT_RECORDED, DealAuditWriter.DIRECT_CORRECTED, DealAuditWriter.DIRECT_REMOVED),
+                        Set.of(
+                                DealAuditWriter.DIRECT_RECORDED,
+                                DealAuditWriter.DIRECT_CORRECTED,
+                                DealAuditWriter.DIRECT_REMOVED),
                         List.of(DealAuditWriter.DEAL),
                         List.of(DealAuditWriter.TERMS),
                         Match.LAST,

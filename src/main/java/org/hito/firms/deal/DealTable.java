@@ -28,7 +28,8 @@ class DealTable {
               coalesce(d.initiative, e.initiative) AS initiative, coalesce(d.channel, 'EVENT') AS channel, e.name AS encounter_name
             FROM encounter_deal d LEFT JOIN LATERAL (SELECT initiative, name FROM encounter WHERE id = d.encounter OFFSET 0) e ON true
             """
-                    + SurvivingOrganisationSql.join("s", "d.seller") + "LEFT " + SurvivingOrganisationSql.join("b", "d.buyer");
+                    + SurvivingOrganisationSql.join("s", "d.seller") + "LEFT "
+                    + SurvivingOrganisationSql.join("b", "d.buyer");
     private static final String NEWEST = " ORDER BY d.day DESC, d.at DESC, d.id";
 
     private static final String CONTACTS =
@@ -36,7 +37,8 @@ class DealTable {
             SELECT c.id, f.id AS firm_id, f.name AS firm_name, b.id AS other_id, coalesce(b.name, c.other_name) AS other_name, c.agreed, c.at
             FROM encounter_contact c
             """
-                    + SurvivingOrganisationSql.join("f", "c.firm") + "LEFT " + SurvivingOrganisationSql.join("b", "c.other");
+                    + SurvivingOrganisationSql.join("f", "c.firm") + "LEFT "
+                    + SurvivingOrganisationSql.join("b", "c.other");
 
     private final JdbcClient jdbc;
 

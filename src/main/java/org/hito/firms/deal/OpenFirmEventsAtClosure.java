@@ -5,8 +5,8 @@ import java.util.UUID;
 import org.hito.firms.event.FirmEvent;
 import org.hito.firms.event.FirmEvents;
 import org.hito.firms.event.GuestAnswer;
-import org.hito.firms.question.FirmQuestionSender;
 import org.hito.firms.question.FirmQuestionKind;
+import org.hito.firms.question.FirmQuestionSender;
 import org.hito.initiative.OpenItemsAtClosure;
 import org.hito.platform.web.DateFormatter;
 import org.springframework.context.MessageSource;
@@ -24,7 +24,8 @@ class OpenFirmEventsAtClosure implements OpenItemsAtClosure {
     private final DateFormatter dateFormatter;
     private final MessageSource messages;
 
-    OpenFirmEventsAtClosure(FirmEvents firmEvents, FirmQuestionSender ask, DateFormatter dateFormatter, MessageSource messages) {
+    OpenFirmEventsAtClosure(
+            FirmEvents firmEvents, FirmQuestionSender ask, DateFormatter dateFormatter, MessageSource messages) {
         this.firmEvents = firmEvents;
         this.ask = ask;
         this.dateFormatter = dateFormatter;
@@ -46,7 +47,8 @@ class OpenFirmEventsAtClosure implements OpenItemsAtClosure {
     private String open(FirmEvent it) {
         String open = text("encounter.open", it.name(), dateFormatter.day(it.firstDay()));
         List<String> toCall = firmEvents.guests(it.id()).stream()
-                .filter(guest -> guest.answer() == GuestAnswer.YES && !ask.reachableByMail(guest.firm(), FirmQuestionKind.INVITATION))
+                .filter(guest -> guest.answer() == GuestAnswer.YES
+                        && !ask.reachableByMail(guest.firm(), FirmQuestionKind.INVITATION))
                 .map(guest -> guest.firm().name())
                 .toList();
         return toCall.isEmpty() ? open : open + ". " + text("encounter.open.to-call", String.join(", ", toCall));

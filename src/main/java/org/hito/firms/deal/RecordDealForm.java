@@ -9,5 +9,4 @@ import java.time.LocalDate;
  * @param seller the id of a firm at the event
  * @param buyer the buyer's name
  */
-record RecordDealForm(
-        String seller, String buyer, String what, BigDecimal amount, String currency, LocalDate day) {}
+record RecordDealForm(String seller, String buyer, String what, BigDecimal amount, String currency, LocalDate day) {}

@@ -14,10 +14,10 @@ import org.hito.firms.event.FirmEvents;
 import org.hito.firms.event.FollowUpSchedule;
 import org.hito.firms.event.Guest;
 import org.hito.firms.event.GuestStatus;
-import org.hito.firms.question.FirmQuestionSender;
-import org.hito.firms.question.FirmQuestionKind;
-import org.hito.firms.question.FirmQuestionType;
 import org.hito.firms.question.FirmQuestion;
+import org.hito.firms.question.FirmQuestionKind;
+import org.hito.firms.question.FirmQuestionSender;
+import org.hito.firms.question.FirmQuestionType;
 import org.hito.firms.question.FirmReply;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentUser;
@@ -96,7 +96,8 @@ public class SalesFollowUp implements FirmQuestionType {
         guests.stream()
                 .filter(guest ->
                         guest.standing() == there || met.contains(guest.firm().id()))
-                .forEach(guest -> ask.askAboutEvent(encounter, it.initiative(), guest.firm(), FirmQuestionKind.SALES, "SALES", told));
+                .forEach(guest -> ask.askAboutEvent(
+                        encounter, it.initiative(), guest.firm(), FirmQuestionKind.SALES, "SALES", told));
         return followUpSchedule.countFollowUp(it);
     }
 
@@ -167,7 +168,9 @@ public class SalesFollowUp implements FirmQuestionType {
                 .filter(deal -> deal.seller().id().equals(question.firm().id()))
                 .map(this::line)
                 .collect(Collectors.joining("\n"));
-        return known.isEmpty() ? List.of(met) : List.of(met, new ContextLine(text("encounter.sold.known"), known, null));
+        return known.isEmpty()
+                ? List.of(met)
+                : List.of(met, new ContextLine(text("encounter.sold.known"), known, null));
     }
 
     private String line(Deal it) {

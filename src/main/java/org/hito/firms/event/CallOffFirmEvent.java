@@ -60,7 +60,8 @@ public class CallOffFirmEvent implements FormCommand<FirmEvent, None> {
     @Override
     public None execute(FirmEvent firmEvent, FormInput input) {
         CallOffEncounterForm form = input.validate(CallOffEncounterForm.class);
-        processes.sendMessage(FirmEventModel.ENDED, FirmEventModel.ID, firmEvent.id().toString(), Map.of());
+        processes.sendMessage(
+                FirmEventModel.ENDED, FirmEventModel.ID, firmEvent.id().toString(), Map.of());
         conclude.execute(firmEvent.id(), false, form.grounds());
         return None.NONE;
     }

@@ -14,10 +14,10 @@ import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.Target;
 import org.hito.initiative.TeamAccess;
-import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.ActorKind;
-import org.hito.organisation.register.ParticipantRegister;
+import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.Organisations;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.platform.Ids;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
@@ -97,7 +97,8 @@ public class CheckInGuests implements InputCommand<FirmEvent, CheckInRequest, Ch
     public CheckInRequest fromPage(Target target) {
         Boolean came = new SimpleTypeConverter().convertIfNecessary(target.parameter("came"), Boolean.class);
         return new CheckInRequest(
-                List.of(new CheckInRequest.CheckInMark(target.parameter("firm"), target.parameter("name"), came, null)), null);
+                List.of(new CheckInRequest.CheckInMark(target.parameter("firm"), target.parameter("name"), came, null)),
+                null);
     }
 
     /** Without marks, this only returns the current list. */

@@ -25,5 +25,6 @@ public record CheckInRequest(
      * @param ago the check-in's age in seconds, if it was stored offline
      */
     @Schema(name = "SentMark")
-    public record CheckInMark(@Nullable String firm, @Nullable String name, @Nullable Boolean came, @Nullable Long ago) {}
+    public record CheckInMark(
+            @Nullable String firm, @Nullable String name, @Nullable Boolean came, @Nullable Long ago) {}
 }

@@ -6,9 +6,9 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.firms.question.FirmQuestions;
 import org.hito.form.FieldError;
-import org.hito.initiative.InitiativeClosed;
 import org.hito.initiative.ClosureOutcome;
 import org.hito.initiative.ClosureOutcomes;
+import org.hito.initiative.InitiativeClosed;
 import org.hito.workflow.engine.Processes;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.Ordered;
@@ -88,7 +88,8 @@ public class ConcludeFirmEvent {
     @Transactional(propagation = Propagation.MANDATORY)
     public void on(InitiativeClosed event) {
         for (FirmEvent it : table.of(event.initiative())) {
-            processes.sendMessage(FirmEventModel.ENDED, FirmEventModel.ID, it.id().toString(), Map.of());
+            processes.sendMessage(
+                    FirmEventModel.ENDED, FirmEventModel.ID, it.id().toString(), Map.of());
             ClosureOutcome how = settled.of(event.initiative(), it.id());
             if (it.open() && (how == null || how.fate() != ClosureOutcome.Fate.HANDED_OVER)) {
                 // an event with check-ins or sales did take place

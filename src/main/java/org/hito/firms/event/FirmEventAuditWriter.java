@@ -2,9 +2,9 @@ package org.hito.firms.event;
 
 import java.util.List;
 import java.util.Map;
-import org.hito.audit.AuditStream;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.hito.firms.event.FirmEventChange.ChangedAnswer;
 import org.hito.firms.need.Need;
 import org.jspecify.annotations.Nullable;

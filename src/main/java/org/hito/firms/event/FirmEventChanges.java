@@ -30,7 +30,8 @@ public class FirmEventChanges {
     private final JsonMapper json;
     private final Clock clock;
 
-    FirmEventChanges(JdbcClient jdbc, FirmEventAuditWriter auditLog, CurrentUser currentUser, JsonMapper json, Clock clock) {
+    FirmEventChanges(
+            JdbcClient jdbc, FirmEventAuditWriter auditLog, CurrentUser currentUser, JsonMapper json, Clock clock) {
         this.jdbc = jdbc;
         this.auditLog = auditLog;
         this.currentUser = currentUser;

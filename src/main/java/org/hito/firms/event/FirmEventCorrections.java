@@ -19,7 +19,8 @@ class FirmEventCorrections {
     private final QuestionRetraction questions;
     private final Processes processes;
 
-    FirmEventCorrections(FirmEventTable table, GuestNotifier guests, QuestionRetraction questions, Processes processes) {
+    FirmEventCorrections(
+            FirmEventTable table, GuestNotifier guests, QuestionRetraction questions, Processes processes) {
         this.table = table;
         this.guests = guests;
         this.questions = questions;

@@ -30,7 +30,9 @@ public class FirmEventDeadlines {
 
     /** Returns the due date of the event's current task. */
     public Instant ofTask(FirmEvent it) {
-        return entries.newestAbout(it.id().toString(), PLAN).isPresent() ? conclusionDeadline(it) : before(it, clock.instant());
+        return entries.newestAbout(it.id().toString(), PLAN).isPresent()
+                ? conclusionDeadline(it)
+                : before(it, clock.instant());
     }
 
     private Instant conclusionDeadline(FirmEvent it) {

@@ -42,7 +42,9 @@ class FirmEventTexts {
 
     private String describeAnswer(FirmEventChange.ChangedAnswer answer) {
         String now = answer.after() == null ? "–" : dateFormatter.formatIfDate(answer.after());
-        return answer.before() == null ? now : text("encounter.changed-from", now, dateFormatter.formatIfDate(answer.before()));
+        return answer.before() == null
+                ? now
+                : text("encounter.changed-from", now, dateFormatter.formatIfDate(answer.before()));
     }
 
     /** Adds a full stop to typed text that lacks one, so that another sentence can follow. */

@@ -1,8 +1,8 @@
 package org.hito.firms.event;
 
 import java.util.List;
-import org.hito.organisation.register.OrganisationProfileSource;
 import org.hito.organisation.register.Organisation;
+import org.hito.organisation.register.OrganisationProfileSource;
 import org.hito.organisation.register.TimelineEntry;
 import org.hito.organisation.register.TimelineKind;
 import org.springframework.context.MessageSource;

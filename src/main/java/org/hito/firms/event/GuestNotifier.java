@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.hito.firms.question.FirmQuestionSender;
-import org.hito.firms.question.FirmQuestionKind;
 import org.hito.firms.question.FirmQuestion;
+import org.hito.firms.question.FirmQuestionKind;
+import org.hito.firms.question.FirmQuestionSender;
 import org.hito.firms.question.FirmQuestions;
 import org.hito.platform.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +27,11 @@ public class GuestNotifier {
     private final CommunityCalendar calendar;
 
     GuestNotifier(
-            FirmEventTable table, GuestTable guests, FirmQuestionSender ask, FirmQuestions questions, CommunityCalendar calendar) {
+            FirmEventTable table,
+            GuestTable guests,
+            FirmQuestionSender ask,
+            FirmQuestions questions,
+            CommunityCalendar calendar) {
         this.table = table;
         this.guests = guests;
         this.ask = ask;

@@ -12,8 +12,8 @@ import org.hito.firms.event.MeetingPolicy.Proposal;
 import org.hito.firms.need.Need;
 import org.hito.firms.need.NeedStatus;
 import org.hito.firms.need.Needs;
-import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.ChainLink;
+import org.hito.organisation.register.ParticipantRegister;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
@@ -31,7 +31,8 @@ class ProposedMeetings {
     private final ClusterMapLinks map;
     private final MessageSource messages;
 
-    ProposedMeetings(GuestTable guests, ParticipantRegister register, Needs needs, ClusterMapLinks map, MessageSource messages) {
+    ProposedMeetings(
+            GuestTable guests, ParticipantRegister register, Needs needs, ClusterMapLinks map, MessageSource messages) {
         this.guests = guests;
         this.register = register;
         this.needs = needs;

@@ -49,7 +49,8 @@ class InteractionRecords implements RecordDeclaration {
 
     /** {@link RecordInteraction} adds the records. */
     @Bean
-    static Register<Interaction> interactionRegister(Registers registers, TeamAccess team, ParticipantRegister participants) {
+    static Register<Interaction> interactionRegister(
+            Registers registers, TeamAccess team, ParticipantRegister participants) {
         return registers
                 .of(TYPE, Interaction.class)
                 .selecting("(SELECT name FROM organisation_view WHERE id = it.organisation) AS firm")

@@ -69,9 +69,11 @@ public class LeavingFirms {
 
     private LeavingFirm assess(Enrolment it, List<EngagementSignal> known) {
         Instant since = Objects.requireNonNullElse(it.decidedAt(), it.requestedAt());
-        List<LeavingSign> reasons = LeavingPolicy.reasons(calendar.dayOf(since), known, calendar.today()).entrySet().stream()
-                .map(reason -> new LeavingSign(reason.getKey(), reason.getValue(), text(reason.getKey(), reason.getValue())))
-                .toList();
+        List<LeavingSign> reasons =
+                LeavingPolicy.reasons(calendar.dayOf(since), known, calendar.today()).entrySet().stream()
+                        .map(reason -> new LeavingSign(
+                                reason.getKey(), reason.getValue(), text(reason.getKey(), reason.getValue())))
+                        .toList();
         return new LeavingFirm(new Need.Firm(it.organisation(), it.firm()), reasons);
     }
 

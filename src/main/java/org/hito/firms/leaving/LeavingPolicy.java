@@ -25,7 +25,8 @@ final class LeavingPolicy {
      * @param events that firm's signals
      * @return each reason with its date: that of the last benefit, the last declined offer or the last rating
      */
-    static Map<LeavingReason, LocalDate> reasons(LocalDate since, Collection<EngagementSignal> events, LocalDate today) {
+    static Map<LeavingReason, LocalDate> reasons(
+            LocalDate since, Collection<EngagementSignal> events, LocalDate today) {
         Map<LeavingReason, LocalDate> reasons = new LinkedHashMap<>();
         LocalDate last = last(events, Kind.GOT)
                 .map(EngagementSignal::day)

@@ -4,8 +4,8 @@ import java.util.List;
 import org.hito.firms.leaving.LeavingFirms.LeavingSign;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAccess.Sight;
-import org.hito.organisation.register.OrganisationProfileSource;
 import org.hito.organisation.register.Organisation;
+import org.hito.organisation.register.OrganisationProfileSource;
 import org.hito.organisation.register.Organisations;
 import org.springframework.stereotype.Component;
 

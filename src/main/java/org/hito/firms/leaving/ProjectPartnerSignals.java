@@ -35,7 +35,9 @@ class ProjectPartnerSignals implements EngagementSignalSource {
         }
         Map<String, UUID> firms = register.of(initiative).stream()
                 .collect(Collectors.toMap(
-                        it -> NameNormaliser.of(it.actor().name()), RegisteredParticipant::organisation, (one, other) -> one));
+                        it -> NameNormaliser.of(it.actor().name()),
+                        RegisteredParticipant::organisation,
+                        (one, other) -> one));
         return partners.stream()
                 .flatMap(it -> Optional.ofNullable(firms.get(NameNormaliser.of(it))).stream())
                 .distinct()

@@ -3,8 +3,8 @@ package org.hito.firms.market;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.hito.organisation.register.OrganisationProfileSource;
 import org.hito.organisation.register.Organisation;
+import org.hito.organisation.register.OrganisationProfileSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -58,7 +58,8 @@ class ExportReadinessOfFirm implements OrganisationProfileSource {
                 text("business.abroad"),
                 selling.stream()
                         .map(it -> text("business.abroad.in." + it.stage(), it.marketName()))
-                        .collect(Collectors.collectingAndThen(Collectors.joining(" · "), ExportReadinessOfFirm::unlessBlank)),
+                        .collect(Collectors.collectingAndThen(
+                                Collectors.joining(" · "), ExportReadinessOfFirm::unlessBlank)),
                 steps.stream().map(it -> line(it, led)).toList(),
                 selling.isEmpty()
                         ? List.of()

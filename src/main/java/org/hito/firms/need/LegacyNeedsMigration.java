@@ -50,7 +50,8 @@ class LegacyNeedsMigration {
     }
 
     void migrate() {
-        List<PendingForm> waiting = jdbc.sql("SELECT initiative, form FROM business_earlier_form ORDER BY initiative, form")
+        List<PendingForm> waiting = jdbc.sql(
+                        "SELECT initiative, form FROM business_earlier_form ORDER BY initiative, form")
                 .query(PendingForm.class)
                 .list();
         if (!waiting.isEmpty()) {

@@ -1,8 +1,8 @@
 package org.hito.firms.need;
 
-import org.hito.audit.AuditStream;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.springframework.stereotype.Component;
 
 /** Writes the audit entries about needs. */
@@ -32,7 +32,9 @@ class NeedAuditWriter {
         auditLog.record(about(it, nothing ? "business.need-not-answered" : "business.need-answered")
                 .with("answer", needAnswer.id().toString())
                 .with("kind", needAnswer.kind().name())
-                .with("about", needAnswer.about() == null ? null : needAnswer.about().toString())
+                .with(
+                        "about",
+                        needAnswer.about() == null ? null : needAnswer.about().toString())
                 .with("with", needAnswer.name())
                 .with("words", needAnswer.words()));
     }

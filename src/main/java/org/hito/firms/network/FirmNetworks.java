@@ -24,7 +24,12 @@ public class FirmNetworks implements SubjectLoader<FirmNetwork> {
     private final TeamAccess team;
     private final AsOfReader asOfReader;
 
-    FirmNetworks(FirmNetworkTable table, Initiatives initiatives, InitiativeAccess access, TeamAccess team, AsOfReader asOfReader) {
+    FirmNetworks(
+            FirmNetworkTable table,
+            Initiatives initiatives,
+            InitiativeAccess access,
+            TeamAccess team,
+            AsOfReader asOfReader) {
         this.table = table;
         this.initiatives = initiatives;
         this.access = access;

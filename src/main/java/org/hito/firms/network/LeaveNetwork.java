@@ -39,7 +39,11 @@ public class LeaveNetwork implements FormCommand<FirmNetwork, None> {
     private final TeamAccess team;
 
     LeaveNetwork(
-            FirmNetworkTable table, NetworkAuditWriter auditLog, CommunityCalendar calendar, JsonMapper json, TeamAccess team) {
+            FirmNetworkTable table,
+            NetworkAuditWriter auditLog,
+            CommunityCalendar calendar,
+            JsonMapper json,
+            TeamAccess team) {
         this.table = table;
         this.auditLog = auditLog;
         this.calendar = calendar;
@@ -81,7 +85,8 @@ public class LeaveNetwork implements FormCommand<FirmNetwork, None> {
         return answers.text("firm").stream()
                 .flatMap(it -> member(network, it))
                 .flatMap(it -> Stream.concat(
-                                answers.notBefore("day", it.since()).stream(), laterActivityErrors(network, it, answers))
+                                answers.notBefore("day", it.since()).stream(),
+                                laterActivityErrors(network, it, answers))
                         .limit(1))
                 .toList();
     }

@@ -2,9 +2,9 @@ package org.hito.firms.network;
 
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.hito.audit.AuditStream;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.hito.firms.need.Need;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;

@@ -7,13 +7,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.hito.audit.AuditEntry;
 import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Reading;
 import org.hito.audit.ErasureTerms;
-import org.hito.audit.AuditEntry;
-import org.hito.audit.record.MergedOrganisationIds;
 import org.hito.audit.record.AuditedRows;
+import org.hito.audit.record.MergedOrganisationIds;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -72,7 +72,8 @@ class NetworkComparisons {
 
     List<Comparison> comparisons() {
         MergedOrganisationIds mergedOrganisationIds = new MergedOrganisationIds(jdbc);
-        Reading reading = (event, value) -> isErased(value) ? Comparison.UNTOLD : afterMerges(value, mergedOrganisationIds);
+        Reading reading =
+                (event, value) -> isErased(value) ? Comparison.UNTOLD : afterMerges(value, mergedOrganisationIds);
         return List.of(
                 compared(
                         Set.of(FOUNDED),

@@ -6,12 +6,12 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.firms.need.NeedAnswer;
 import org.hito.firms.need.Need;
+import org.hito.firms.need.NeedAnswer;
 import org.hito.firms.need.NeedStatus;
 import org.hito.firms.need.Needs;
-import org.hito.organisation.register.OrganisationProfileSource;
 import org.hito.organisation.register.Organisation;
+import org.hito.organisation.register.OrganisationProfileSource;
 import org.hito.platform.web.Amounts;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
@@ -48,8 +48,7 @@ class NeedsOfFirm implements OrganisationProfileSource {
         if (all.isEmpty()) {
             return Optional.empty();
         }
-        long open =
-                all.stream().filter(it -> it.standing() == NeedStatus.OPEN).count();
+        long open = all.stream().filter(it -> it.standing() == NeedStatus.OPEN).count();
         return Optional.of(new Section(
                 Topic.NEEDS,
                 text("business.firm-needs"),

@@ -1,14 +1,14 @@
 package org.hito.firms.portal;
 
 import org.hito.command.CommandRoute;
+import org.hito.command.FormDataRequest;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.None;
-import org.hito.command.FormDataRequest;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
-import org.hito.firms.question.FirmQuestionTypes;
 import org.hito.firms.question.FirmAnswerLinks;
+import org.hito.firms.question.FirmQuestionTypes;
 import org.hito.identity.OpenToFirms;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.FormSubmission;
@@ -29,7 +29,8 @@ import org.springframework.http.HttpStatus;
         status = HttpStatus.NO_CONTENT,
         customPage = true)
 public class AnswerOwnQuestion
-        implements InputCommand<FirmAnswerLinks.OpenedQuestion, FormDataRequest, None>, SubjectLoader<FirmAnswerLinks.OpenedQuestion> {
+        implements InputCommand<FirmAnswerLinks.OpenedQuestion, FormDataRequest, None>,
+                SubjectLoader<FirmAnswerLinks.OpenedQuestion> {
 
     private final OwnFirm firm;
     private final FirmAnswerLinks links;
@@ -62,7 +63,8 @@ public class AnswerOwnQuestion
     @Override
     public None execute(FirmAnswerLinks.OpenedQuestion openedQuestion, FormDataRequest input, InputCheck check) {
         links.submitReplySignedIn(
-                openedQuestion, submission.data(input, asks.of(openedQuestion.question()).form()));
+                openedQuestion,
+                submission.data(input, asks.of(openedQuestion.question()).form()));
         return None.NONE;
     }
 }

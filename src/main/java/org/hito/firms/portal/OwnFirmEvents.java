@@ -27,7 +27,8 @@ class OwnFirmEvents {
     private final Initiatives initiatives;
     private final CommunityCalendar calendar;
 
-    OwnFirmEvents(FirmAnswerLinks questions, FirmEvents firmEvents, Initiatives initiatives, CommunityCalendar calendar) {
+    OwnFirmEvents(
+            FirmAnswerLinks questions, FirmEvents firmEvents, Initiatives initiatives, CommunityCalendar calendar) {
         this.questions = questions;
         this.firmEvents = firmEvents;
         this.initiatives = initiatives;

@@ -79,7 +79,8 @@ public class FirmAnswerLinks {
      * @param over whether there is nothing left to answer
      * @param ended whether that is because the initiative has ended
      */
-    public record OpenedQuestion(FirmQuestion question, List<ContextLine> told, boolean answered, boolean over, boolean ended) {}
+    public record OpenedQuestion(
+            FirmQuestion question, List<ContextLine> told, boolean answered, boolean over, boolean ended) {}
 
     /** Changes nothing. */
     public OpenedQuestion open(String secret) {
@@ -116,7 +117,8 @@ public class FirmAnswerLinks {
         return new OpenedQuestion(
                 question,
                 ask.context(question),
-                ask.alreadyAnswered(question) || question.replies() >= question.about().replies(),
+                ask.alreadyAnswered(question)
+                        || question.replies() >= question.about().replies(),
                 ended || ask.readOnly(question),
                 ended);
     }
@@ -125,7 +127,9 @@ public class FirmAnswerLinks {
         Instant now = clock.instant();
         return it.askedAt().plus(it.about().validity()).isAfter(now)
                 && (contactStillConsents(it)
-                        || it.about() == FirmQuestionKind.INVITATION && it.contact() != null && contacts.known(it.contact()))
+                        || it.about() == FirmQuestionKind.INVITATION
+                                && it.contact() != null
+                                && contacts.known(it.contact()))
                 && open(it);
     }
 

@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.audit.AuditStream;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.hito.firms.need.Need;
 import org.hito.identity.SecretToken;
 import org.hito.initiative.Initiatives;
@@ -71,7 +71,8 @@ public class FirmQuestionSender {
                 .map(it -> new Need.Firm(firm, it.actor().name()))
                 .orElseThrow(() -> new NotFound("problem.actor-not-found"));
         table.open(initiative).stream()
-                .filter(it -> it.about() == FirmQuestionKind.NEEDS && it.firm().id().equals(firm))
+                .filter(it ->
+                        it.about() == FirmQuestionKind.NEEDS && it.firm().id().equals(firm))
                 .findFirst()
                 .ifPresent(it -> {
                     throw StateConflict.harmless("problem.firm-asked", asked.name(), dateFormatter.day(it.askedAt()));
@@ -104,7 +105,12 @@ public class FirmQuestionSender {
      */
     @Transactional(propagation = Propagation.MANDATORY)
     public FirmQuestion askAboutEvent(
-            UUID encounter, UUID initiative, Need.Firm firm, FirmQuestionKind about, String letter, Map<String, String> told) {
+            UUID encounter,
+            UUID initiative,
+            Need.Firm firm,
+            FirmQuestionKind about,
+            String letter,
+            Map<String, String> told) {
         return ask(initiative, firm, about, new Link(null, encounter, null), letter, told)
                 .orElseThrow();
     }
@@ -115,7 +121,8 @@ public class FirmQuestionSender {
      * @param told the values of the mail's placeholders
      */
     @Transactional(propagation = Propagation.MANDATORY)
-    public FirmQuestion askAboutSubject(UUID subject, UUID initiative, Need.Firm firm, FirmQuestionKind about, Map<String, String> told) {
+    public FirmQuestion askAboutSubject(
+            UUID subject, UUID initiative, Need.Firm firm, FirmQuestionKind about, Map<String, String> told) {
         return ask(initiative, firm, about, new Link(null, null, subject), told).orElseThrow();
     }
 
@@ -167,7 +174,12 @@ public class FirmQuestionSender {
     }
 
     private Optional<FirmQuestion> ask(
-            UUID initiative, Need.Firm firm, FirmQuestionKind about, Link link, String letter, Map<String, String> told) {
+            UUID initiative,
+            Need.Firm firm,
+            FirmQuestionKind about,
+            Link link,
+            String letter,
+            Map<String, String> told) {
         Contact contact = reachable(firm, about).orElse(null);
         FirmQuestion asked = question(initiative, firm, about, link, contact, null);
         if (contact != null) {

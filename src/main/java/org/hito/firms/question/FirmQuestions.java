@@ -69,7 +69,9 @@ public class FirmQuestions {
 
     /** Returns the open questions about a charge. */
     public List<FirmQuestion> openOn(UUID subject) {
-        return table.aboutSubject(subject).stream().filter(it -> it.closedAt() == null).toList();
+        return table.aboutSubject(subject).stream()
+                .filter(it -> it.closedAt() == null)
+                .toList();
     }
 
     /** Returns all questions about a charge, newest first. The caller has checked access to the charge. */

@@ -2,8 +2,8 @@ package org.hito.firms.question;
 
 import java.util.List;
 import java.util.Objects;
-import org.hito.firms.need.NeedAnswer;
 import org.hito.firms.need.Need;
+import org.hito.firms.need.NeedAnswer;
 import org.hito.firms.need.Needs;
 import org.hito.initiative.Initiatives;
 import org.hito.workflow.task.FormPrefill;

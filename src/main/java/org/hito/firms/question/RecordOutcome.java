@@ -5,8 +5,8 @@ import java.util.Objects;
 import org.hito.command.CommandRoute;
 import org.hito.command.None;
 import org.hito.firms.need.AnswerKind;
-import org.hito.firms.need.NeedOutcomeRecorder;
 import org.hito.firms.need.Need;
+import org.hito.firms.need.NeedOutcomeRecorder;
 import org.hito.firms.need.Needs;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Permission;
@@ -52,7 +52,9 @@ public class RecordOutcome implements FormCommand<Need, None> {
                 .unless(
                         needAnswer == null || needAnswer.kind() == AnswerKind.NOTHING,
                         () -> new StateConflict("problem.need-unanswered"))
-                .unless(needAnswer != null && needAnswer.outcome() != null, () -> StateConflict.harmless("problem.outcome-told"));
+                .unless(
+                        needAnswer != null && needAnswer.outcome() != null,
+                        () -> StateConflict.harmless("problem.outcome-told"));
     }
 
     @Override

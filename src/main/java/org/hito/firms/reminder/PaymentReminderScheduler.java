@@ -42,8 +42,9 @@ public class PaymentReminderScheduler {
                 .toList();
         if (!due.isEmpty()) {
             currentUser.as(ActingUser.PROCESS, () -> {
-                due.forEach(it -> transaction.executeWithoutResult(status ->
-                        table.locked(it.charge()).filter(this::due).ifPresent(now -> remind.sendAutomatic(now.charge()))));
+                due.forEach(it -> transaction.executeWithoutResult(status -> table.locked(it.charge())
+                        .filter(this::due)
+                        .ifPresent(now -> remind.sendAutomatic(now.charge()))));
                 return due;
             });
         }

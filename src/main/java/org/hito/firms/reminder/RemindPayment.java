@@ -17,10 +17,10 @@ import org.hito.finance.receivable.ChargeList;
 import org.hito.finance.receivable.ChargeSettled;
 import org.hito.finance.receivable.PromisePayment;
 import org.hito.firms.need.Need;
-import org.hito.firms.question.FirmQuestionSender;
-import org.hito.firms.question.FirmQuestionKind;
-import org.hito.firms.question.FirmQuestionType;
 import org.hito.firms.question.FirmQuestion;
+import org.hito.firms.question.FirmQuestionKind;
+import org.hito.firms.question.FirmQuestionSender;
+import org.hito.firms.question.FirmQuestionType;
 import org.hito.firms.question.FirmQuestions;
 import org.hito.firms.question.FirmReply;
 import org.hito.initiative.TeamAccess;
@@ -162,10 +162,16 @@ public class RemindPayment implements ButtonCommand<Charge, FirmQuestion>, Subje
     public List<ContextLine> context(FirmQuestion question) {
         Charge it = charge(question);
         return List.of(
-                new ContextLine(text("reminder.for"), it.serviceName() + ", " + dateFormatter.day(it.day()), "/charges/" + it.id()),
+                new ContextLine(
+                        text("reminder.for"),
+                        it.serviceName() + ", " + dateFormatter.day(it.day()),
+                        "/charges/" + it.id()),
                 new ContextLine(
                         text("reminder.left"),
-                        text("reminder.left.until", amounts.of(it.left(), it.currency()), dateFormatter.day(it.payBy())),
+                        text(
+                                "reminder.left.until",
+                                amounts.of(it.left(), it.currency()),
+                                dateFormatter.day(it.payBy())),
                         null));
     }
 

@@ -40,7 +40,8 @@ class UnpaidChargeTable {
 
     /** Returns the charges whose payment is expected between two dates. */
     List<UnpaidCharge> expected(LocalDate first, LocalDate last) {
-        return statement(SELECT + " WHERE pay_by <= :last AND greatest(pay_by, promised) >= :first ORDER BY pay_by, charge")
+        return statement(SELECT
+                        + " WHERE pay_by <= :last AND greatest(pay_by, promised) >= :first ORDER BY pay_by, charge")
                 .param("first", first)
                 .param("last", last)
                 .query(ROW)

@@ -57,7 +57,8 @@ class DeliveryFirmOptions {
     /** Lists the eligible firms first, and marks the others as not eligible. */
     List<FormOption> offered(ClusterService service, Collection<UUID> served) {
         List<FormOption> firms = likely(service.initiative(), served);
-        Set<UUID> outside = outside(service, firms.stream().map(DeliveryFirmOptions::id).toList());
+        Set<UUID> outside =
+                outside(service, firms.stream().map(DeliveryFirmOptions::id).toList());
         return Stream.concat(
                         firms.stream().filter(it -> !outside.contains(id(it))),
                         firms.stream().filter(it -> outside.contains(id(it))).map(this::markAsNonParticipant))

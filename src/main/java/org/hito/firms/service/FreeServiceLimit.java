@@ -20,7 +20,11 @@ public class FreeServiceLimit {
     private final OverrideTable overrides;
     private final DateFormatter dateFormatter;
 
-    FreeServiceLimit(FreeServiceWindowMonths months, DeliveryTable deliveries, OverrideTable overrides, DateFormatter dateFormatter) {
+    FreeServiceLimit(
+            FreeServiceWindowMonths months,
+            DeliveryTable deliveries,
+            OverrideTable overrides,
+            DateFormatter dateFormatter) {
         this.months = months;
         this.deliveries = deliveries;
         this.overrides = overrides;
@@ -36,7 +40,8 @@ public class FreeServiceLimit {
         return blockingDelivery(firm, line, day, null);
     }
 
-    private Optional<ServiceDelivery> blockingDelivery(UUID firm, ServiceLine line, LocalDate day, @Nullable UUID corrected) {
+    private Optional<ServiceDelivery> blockingDelivery(
+            UUID firm, ServiceLine line, LocalDate day, @Nullable UUID corrected) {
         return deliveries.free(firm, line, day.minusMonths(months()), day.plusMonths(months()), corrected);
     }
 
@@ -52,7 +57,8 @@ public class FreeServiceLimit {
                 .map(earlier -> overrides
                         .usable(service, firm)
                         .map(ServiceOverride::id)
-                        .orElseThrow(() -> new ServiceAlreadyGiven(earlier, dateFormatter.day(earlier.day()), months())))
+                        .orElseThrow(
+                                () -> new ServiceAlreadyGiven(earlier, dateFormatter.day(earlier.day()), months())))
                 .orElse(null);
     }
 

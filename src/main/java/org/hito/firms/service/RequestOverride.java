@@ -188,7 +188,9 @@ class RequestOverride implements InputCommand<ClusterService, ServiceOverrideReq
         overrides.decide(override.id(), status, event.round(), event.at());
         auditLog.decided(override, status);
         inAppNotifications.put(
-                TEAM.stream().map(it -> InAppNotifications.key(it, override.initiative())).toList(),
+                TEAM.stream()
+                        .map(it -> InAppNotifications.key(it, override.initiative()))
+                        .toList(),
                 "actor.service-override-" + status.name().toLowerCase(Locale.ROOT),
                 Map.of("service", override.serviceName(), "firm", override.firm()),
                 override.initiative());

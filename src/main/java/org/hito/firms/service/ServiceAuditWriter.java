@@ -2,9 +2,9 @@ package org.hito.firms.service;
 
 import java.time.Instant;
 import java.util.Map;
-import org.hito.audit.AuditStream;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.springframework.stereotype.Component;
 
 /** Writes the audit entries about services to the history of the initiative that offers them. */
@@ -27,7 +27,8 @@ class ServiceAuditWriter {
     }
 
     void retired(ClusterService it, String grounds, Instant at) {
-        auditLog.record(entry("actor.service-retired", it).with("grounds", grounds).with("retiredAt", at.toString()));
+        auditLog.record(
+                entry("actor.service-retired", it).with("grounds", grounds).with("retiredAt", at.toString()));
     }
 
     void delivered(ClusterService it, ServiceDelivery delivery, Map<String, String> evidence) {

@@ -20,8 +20,8 @@ class ServiceHistoryAdapter implements ServiceHistory {
 
     @Override
     public PageOf<Line> deliveries(UUID organisation, @Nullable String after) {
-        PageOf<ServiceDelivery> page =
-                services.deliveries(new Services.DeliveryFilter(null, null, organisation, null), after, PageLimit.DEFAULT);
+        PageOf<ServiceDelivery> page = services.deliveries(
+                new Services.DeliveryFilter(null, null, organisation, null), after, PageLimit.DEFAULT);
         return new PageOf<>(page.items().stream().map(this::line).toList(), page.next());
     }
 

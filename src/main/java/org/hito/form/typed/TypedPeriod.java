@@ -71,7 +71,8 @@ public final class TypedPeriod {
 
     /** Whether the text names a month, quarter or semester without its year. Bare digits do not count. */
     public static boolean isPartOfYear(String typed) {
-        return match(PARTS_OF_YEAR, DatePatterns.normalise(FootnoteMarks.strip(typed))).isPresent();
+        return match(PARTS_OF_YEAR, DatePatterns.normalise(FootnoteMarks.strip(typed)))
+                .isPresent();
     }
 
     /** Whether the text is a year and a number, such as {@code 2025-2} or {@code 2025-II}, that does not say what it counts. */
@@ -106,7 +107,9 @@ public final class TypedPeriod {
         String number = period.group("number");
         return kind.range(
                 year(period),
-                Character.isDigit(number.charAt(0)) ? Integer.parseInt(number) : DatePatterns.position(number, ORDINALS));
+                Character.isDigit(number.charAt(0))
+                        ? Integer.parseInt(number)
+                        : DatePatterns.position(number, ORDINALS));
     }
 
     private static PeriodKind kind(String word) {

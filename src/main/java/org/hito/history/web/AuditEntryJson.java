@@ -40,7 +40,9 @@ public record AuditEntryJson(
                 calendar.at(entry.at()),
                 new ActingUserJson(
                         entry.actorKind(),
-                        describedEntry.who() == null ? null : describedEntry.who().username()),
+                        describedEntry.who() == null
+                                ? null
+                                : describedEntry.who().username()),
                 entry.event(),
                 describedEntry.sentence(),
                 entry.reference(),

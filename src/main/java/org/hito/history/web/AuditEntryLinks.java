@@ -12,16 +12,16 @@ import org.hito.audit.History;
 import org.hito.audit.HistoryEntry;
 import org.hito.audit.HistorySearch;
 import org.hito.audit.HistorySearch.Criteria;
+import org.hito.history.AuditNames;
 import org.hito.history.InitiativeHistory;
 import org.hito.history.InitiativeHistory.DescribedEntry;
-import org.hito.history.AuditNames;
 import org.hito.identity.People;
 import org.hito.identity.Role;
+import org.hito.platform.AsOfTime;
 import org.hito.platform.Cursor;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageLimit;
-import org.hito.platform.AsOfTime;
 import org.hito.platform.web.DateFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
@@ -83,7 +83,9 @@ public class AuditEntryLinks {
             return null;
         }
         DescribedEntry describedEntry = describe(entry);
-        return describedEntry == null ? new Line(place(entry), null) : new Line(describedEntry.sentence(), describedEntry.path());
+        return describedEntry == null
+                ? new Line(place(entry), null)
+                : new Line(describedEntry.sentence(), describedEntry.path());
     }
 
     /** @param place the entry's position in its history, as display text */
@@ -109,7 +111,9 @@ public class AuditEntryLinks {
     private String place(HistoryEntry entry) {
         return messages.getMessage(
                 "finding.entry.place",
-                new Object[] {String.valueOf(entry.seq()), names.ofStream(entry.stream()), dateFormatter.moment(entry.at())},
+                new Object[] {
+                    String.valueOf(entry.seq()), names.ofStream(entry.stream()), dateFormatter.moment(entry.at())
+                },
                 LocaleContextHolder.getLocale());
     }
 

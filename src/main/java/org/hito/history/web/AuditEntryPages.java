@@ -5,9 +5,9 @@ import java.util.Map;
 import org.hito.audit.History;
 import org.hito.audit.HistoryEntry;
 import org.hito.history.AuditEntryFormatter;
+import org.hito.history.AuditValueFormatter;
 import org.hito.history.InitiativeHistory.DescribedEntry;
 import org.hito.history.TaskModelVersion;
-import org.hito.history.AuditValueFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.ui.Model;
@@ -35,7 +35,8 @@ class AuditEntryPages {
      */
     String show(DescribedEntry describedEntry, String entries, boolean audited, Model model) {
         Map<String, @Nullable Object> data = describedEntry.entry().data();
-        boolean form = describedEntry.entry().event().equals("task.submitted") && data != null && data.containsKey("data");
+        boolean form =
+                describedEntry.entry().event().equals("task.submitted") && data != null && data.containsKey("data");
         model.addAttribute("told", describedEntry);
         model.addAttribute("entries", entries);
         model.addAttribute("before", neighbourSeq(describedEntry.entry(), -1));
@@ -47,7 +48,9 @@ class AuditEntryPages {
         String reference = describedEntry.entry().reference();
         model.addAttribute("referenceName", reference == null ? null : words.ofReference(reference));
         model.addAttribute(
-                "line", HistoryLine.of(describedEntry, entries + "/" + describedEntry.entry().seq()));
+                "line",
+                HistoryLine.of(
+                        describedEntry, entries + "/" + describedEntry.entry().seq()));
         model.addAttribute(
                 "values",
                 reading.lines(describedEntry.entry()).stream()
@@ -57,7 +60,10 @@ class AuditEntryPages {
         // data that were removed outside Hito must not be shown as hidden from this user
         model.addAttribute(
                 "cut",
-                describedEntry.entry().event().equals("task.submitted") && !form && data != null && data.containsKey("process"));
+                describedEntry.entry().event().equals("task.submitted")
+                        && !form
+                        && data != null
+                        && data.containsKey("process"));
         return "history/history-entry";
     }
 

@@ -2,9 +2,9 @@ package org.hito.history.web;
 
 import io.swagger.v3.oas.annotations.Operation;
 import java.time.LocalDate;
+import org.hito.history.AuditLogBrowser;
 import org.hito.history.InitiativeHistory;
 import org.hito.history.InitiativeHistory.Filter;
-import org.hito.history.AuditLogBrowser;
 import org.hito.initiative.Phase;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
@@ -49,7 +49,11 @@ class HistoryApi {
         return history.page(
                         Ids.ofInitiative(id),
                         new Filter(
-                                desk.findPeople(person), only, phase, since == null ? null : calendar.startOf(since), false),
+                                desk.findPeople(person),
+                                only,
+                                phase,
+                                since == null ? null : calendar.startOf(since),
+                                false),
                         after,
                         PageLimit.of(limit))
                 .map(it -> AuditEntryJson.of(it, calendar));

@@ -30,7 +30,14 @@ public record HistoryLine(
         HistoryEntry entry = describedEntry.entry();
         String who = describedEntry.who() == null ? null : describedEntry.who().displayName();
         return new HistoryLine(
-                entry, icon(entry.event()), tone(entry.event()), describedEntry.sentence(), who, entry.at(), path, List.of());
+                entry,
+                icon(entry.event()),
+                tone(entry.event()),
+                describedEntry.sentence(),
+                who,
+                entry.at(),
+                path,
+                List.of());
     }
 
     HistoryLine with(String sentence, List<Other> more) {

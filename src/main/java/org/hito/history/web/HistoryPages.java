@@ -1,9 +1,9 @@
 package org.hito.history.web;
 
 import java.util.List;
+import org.hito.audit.AuditLogAlarm;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Checkpoints;
-import org.hito.audit.AuditLogAlarm;
 import org.hito.history.InitiativeHistory;
 import org.hito.history.InitiativeHistory.Filter;
 import org.hito.initiative.InitiativeAccess.Sight;

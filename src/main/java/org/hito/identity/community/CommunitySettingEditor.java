@@ -5,9 +5,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.audit.AuditStream;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.platform.BadInput;
@@ -116,7 +116,8 @@ public class CommunitySettingEditor {
         permission().require();
         if (settings.stored(name).isEmpty()) {
             String value = settings.value(setting(name));
-            table.put(name, new SettingTable.StoredSetting(value, people.current().id(), clock.instant()));
+            table.put(
+                    name, new SettingTable.StoredSetting(value, people.current().id(), clock.instant()));
             auditLog.record(CommunityRecords.stored(name, value));
         }
     }

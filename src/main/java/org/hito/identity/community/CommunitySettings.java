@@ -25,7 +25,8 @@ public class CommunitySettings {
 
     /** The stored value of a setting, without its default. */
     public Optional<String> stored(String setting) {
-        return RequestCache.read(new CacheKey(setting), () -> table.find(setting)).map(SettingTable.StoredSetting::value);
+        return RequestCache.read(new CacheKey(setting), () -> table.find(setting))
+                .map(SettingTable.StoredSetting::value);
     }
 
     /** The value from the in-memory cache, for frequent reads. Other instances see a change within seconds. */

@@ -1,6 +1,6 @@
 package org.hito.identity.community;
-import io.swagger.v3.oas.annotations.media.Schema;
 
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;
 import org.hito.identity.People;
 import org.hito.identity.Role;

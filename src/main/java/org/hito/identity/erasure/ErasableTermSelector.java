@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.audit.record.RecordTypes;
 import org.hito.identity.erasure.ErasablePeople.PersonIdentifiers;
-import org.hito.identity.erasure.Erasure.AmbiguousTerm;
 import org.hito.identity.erasure.Erasure.AmbiguityReason;
+import org.hito.identity.erasure.Erasure.AmbiguousTerm;
 import org.hito.identity.erasure.NameVariants.Form;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -62,20 +62,25 @@ class ErasableTermSelector {
         List<AmbiguousTerm> shared = new ArrayList<>();
         if (personIdentifiers.name() != null && !personIdentifiers.name().isBlank() && retainedActions.count == 0) {
             List<String> names = namesOfOthers(personIdentifiers.own());
-            Stream.concat(Stream.of(new Form(personIdentifiers.name(), false)), NameVariants.of(personIdentifiers.name()).stream())
+            Stream.concat(
+                            Stream.of(new Form(personIdentifiers.name(), false)),
+                            NameVariants.of(personIdentifiers.name()).stream())
                     .forEach(it -> sort(it.words(), why(it, names), going, shared));
         }
         personIdentifiers.reached().stream()
                 .filter(it -> !it.isBlank())
                 .forEach(it -> sort(
                         it,
-                        !isDistinctive(it) ? AmbiguityReason.PLAIN : isOfOthers(it, personIdentifiers.own()) ? AmbiguityReason.OTHERS : null,
+                        !isDistinctive(it)
+                                ? AmbiguityReason.PLAIN
+                                : isOfOthers(it, personIdentifiers.own()) ? AmbiguityReason.OTHERS : null,
                         going,
                         shared));
         return new Verdict(List.copyOf(going), List.copyOf(shared), retainedActions.count, retainedActions.last);
     }
 
-    private static void sort(String word, @Nullable AmbiguityReason stays, List<String> going, List<AmbiguousTerm> shared) {
+    private static void sort(
+            String word, @Nullable AmbiguityReason stays, List<String> going, List<AmbiguousTerm> shared) {
         if (stays == null) {
             going.add(word);
         } else {
@@ -88,7 +93,9 @@ class ErasableTermSelector {
                 ? AmbiguityReason.PLAIN
                 : form.given()
                         ? AmbiguityReason.GIVEN
-                        : others.stream().anyMatch(it -> NameVariants.fits(form.words(), it)) ? AmbiguityReason.OTHERS : null;
+                        : others.stream().anyMatch(it -> NameVariants.fits(form.words(), it))
+                                ? AmbiguityReason.OTHERS
+                                : null;
     }
 
     /** A single plain word could mean anyone or anything. */

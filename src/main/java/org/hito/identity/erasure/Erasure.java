@@ -1,6 +1,6 @@
 package org.hito.identity.erasure;
-import io.swagger.v3.oas.annotations.media.Schema;
 
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.audit.EraseValues;
 import org.hito.audit.ErasureTerms;
-import org.hito.audit.AuditLog;
-import org.hito.audit.AuditEntry;
 import org.hito.audit.record.RecordTypes;
 import org.hito.audit.record.RetentionClass;
 import org.hito.identity.erasure.ErasablePeople.PersonIdentifiers;

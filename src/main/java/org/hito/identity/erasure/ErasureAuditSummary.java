@@ -7,9 +7,9 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.hito.audit.AuditEntry;
+import org.hito.identity.erasure.ErasableTermSelector.Verdict;
 import org.hito.identity.erasure.Erasure.Place;
 import org.hito.identity.erasure.PersonalDataFinder.Trace;
-import org.hito.identity.erasure.ErasableTermSelector.Verdict;
 import org.hito.platform.CommunityCalendar;
 
 /**
@@ -40,7 +40,8 @@ final class ErasureAuditSummary {
         if (!verdict.shared().isEmpty()) {
             stays.put("similar", verdict.shared().size());
         }
-        List<Trace> kept = traces.stream().filter(it -> it.place().retainedByLaw()).toList();
+        List<Trace> kept =
+                traces.stream().filter(it -> it.place().retainedByLaw()).toList();
         if (verdict.acts() > 0 || !kept.isEmpty()) {
             stays.put("why", "keeping.why.DECISIONS");
             stays.put("until", until(verdict, kept, calendar).toString());

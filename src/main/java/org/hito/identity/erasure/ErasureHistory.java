@@ -54,7 +54,11 @@ public class ErasureHistory {
     private final TransactionTemplate transaction;
 
     ErasureHistory(
-            JdbcClient jdbc, ErasureLog log, Erasure erasure, CurrentUser currentUser, TransactionTemplate transaction) {
+            JdbcClient jdbc,
+            ErasureLog log,
+            Erasure erasure,
+            CurrentUser currentUser,
+            TransactionTemplate transaction) {
         this.jdbc = jdbc;
         this.log = log;
         this.erasure = erasure;

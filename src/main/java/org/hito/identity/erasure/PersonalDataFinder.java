@@ -44,14 +44,16 @@ class PersonalDataFinder {
         Map<Place, Trace> found = new EnumMap<>(Place.class);
         values.find(words, List.of()).forEach(it -> add(found, new Trace(place(it.event()), 1, it.at())));
         if (!words.none()) {
-            jdbc.sql("SELECT * FROM keeping_look(?)").param(words.postgresRegex()).query(row -> {
-                String table = row.getString("name");
-                RetentionClass retained = types.retainedTables().get(table);
-                Place place = retained == null
-                        ? Place.of(table, row.getBoolean("past"), row.getBoolean("sealed"))
-                        : Place.of(retained);
-                add(found, new Trace(place, row.getLong("counted"), null));
-            });
+            jdbc.sql("SELECT * FROM keeping_look(?)")
+                    .param(words.postgresRegex())
+                    .query(row -> {
+                        String table = row.getString("name");
+                        RetentionClass retained = types.retainedTables().get(table);
+                        Place place = retained == null
+                                ? Place.of(table, row.getBoolean("past"), row.getBoolean("sealed"))
+                                : Place.of(retained);
+                        add(found, new Trace(place, row.getLong("counted"), null));
+                    });
         }
         return List.copyOf(found.values());
     }

@@ -5,9 +5,9 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
-import org.hito.audit.AuditStream;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.hito.identity.People;
 import org.hito.platform.BadInput;
 import org.hito.platform.NotFound;
@@ -30,7 +30,8 @@ public class RetentionHolds {
     private final AuditLog auditLog;
     private final Clock clock;
 
-    RetentionHolds(JdbcClient jdbc, ObjectProvider<ErasablePeople> known, People people, AuditLog auditLog, Clock clock) {
+    RetentionHolds(
+            JdbcClient jdbc, ObjectProvider<ErasablePeople> known, People people, AuditLog auditLog, Clock clock) {
         this.known = known;
         this.jdbc = jdbc;
         this.people = people;

@@ -21,7 +21,8 @@ import org.springframework.http.HttpStatus;
         operation = "invitation_invite",
         status = HttpStatus.CREATED,
         customPage = true)
-public class InvitePerson implements InputCommand<None, InvitePerson.InvitedPerson, PersonInvitations.IssuedInvitation> {
+public class InvitePerson
+        implements InputCommand<None, InvitePerson.InvitedPerson, PersonInvitations.IssuedInvitation> {
 
     /**
      * @param seat a vacant seat for the person

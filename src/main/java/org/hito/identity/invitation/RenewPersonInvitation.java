@@ -1,6 +1,6 @@
 package org.hito.identity.invitation;
-import io.swagger.v3.oas.annotations.media.Schema;
 
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.UUID;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;

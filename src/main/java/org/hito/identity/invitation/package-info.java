@@ -5,4 +5,3 @@ package org.hito.identity.invitation;
 
 import org.jspecify.annotations.NullMarked;
 import org.springframework.modulith.NamedInterface;
-

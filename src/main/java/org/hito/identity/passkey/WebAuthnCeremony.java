@@ -44,13 +44,15 @@ public class WebAuthnCeremony {
     }
 
     public PublicKeyCredentialCreationOptions creationOptions(PersonView person, PasskeyOrigin passkeyOrigin) {
-        return operationsFor(passkeyOrigin).createPublicKeyCredentialCreationOptions(
-                        new ImmutablePublicKeyCredentialCreationOptionsRequest(PersonAuthentication.forRequest(person, null)));
+        return operationsFor(passkeyOrigin)
+                .createPublicKeyCredentialCreationOptions(new ImmutablePublicKeyCredentialCreationOptionsRequest(
+                        PersonAuthentication.forRequest(person, null)));
     }
 
     public PublicKeyCredentialRequestOptions requestOptions(PersonView person, PasskeyOrigin passkeyOrigin) {
-        return operationsFor(passkeyOrigin).createCredentialRequestOptions(
-                        new ImmutablePublicKeyCredentialRequestOptionsRequest(PersonAuthentication.forRequest(person, null)));
+        return operationsFor(passkeyOrigin)
+                .createCredentialRequestOptions(new ImmutablePublicKeyCredentialRequestOptionsRequest(
+                        PersonAuthentication.forRequest(person, null)));
     }
 
     /** Registers the passkey. Returns false if the response is rejected. */
@@ -60,8 +62,9 @@ public class WebAuthnCeremony {
             String label,
             PasskeyOrigin passkeyOrigin) {
         return Boolean.TRUE.equals(nullIfRejected(() -> {
-            operationsFor(passkeyOrigin).registerCredential(new ImmutableRelyingPartyRegistrationRequest(
-                    asked, new RelyingPartyPublicKey(answer, label)));
+            operationsFor(passkeyOrigin)
+                    .registerCredential(new ImmutableRelyingPartyRegistrationRequest(
+                            asked, new RelyingPartyPublicKey(answer, label)));
             return true;
         }));
     }
@@ -72,8 +75,8 @@ public class WebAuthnCeremony {
             PublicKeyCredential<AuthenticatorAssertionResponse> answer,
             UUID person,
             PasskeyOrigin passkeyOrigin) {
-        PublicKeyCredentialUserEntity owner =
-                nullIfRejected(() -> operationsFor(passkeyOrigin).authenticate(new RelyingPartyAuthenticationRequest(asked, answer)));
+        PublicKeyCredentialUserEntity owner = nullIfRejected(
+                () -> operationsFor(passkeyOrigin).authenticate(new RelyingPartyAuthenticationRequest(asked, answer)));
         return owner != null && PasskeyTable.person(owner.getId()).equals(person);
     }
 

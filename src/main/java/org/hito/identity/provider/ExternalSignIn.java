@@ -3,12 +3,12 @@ package org.hito.identity.provider;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.audit.AuditStream;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
+import org.hito.identity.AccountProvisioning;
 import org.hito.identity.NewCredentials;
 import org.hito.identity.People;
-import org.hito.identity.AccountProvisioning;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.platform.ActingUser;
@@ -84,7 +84,10 @@ public class ExternalSignIn {
         if (known.isPresent() && !person(person).enabled()) {
             return Optional.of(person(person));
         }
-        syncRoles(person, known.map(LinkedAccountTable.LinkedAccount::id).orElseGet(() -> accounts.add(person, account)), account);
+        syncRoles(
+                person,
+                known.map(LinkedAccountTable.LinkedAccount::id).orElseGet(() -> accounts.add(person, account)),
+                account);
         newcomers.remove(account);
         return Optional.of(person(person));
     }
@@ -94,18 +97,26 @@ public class ExternalSignIn {
     public PersonView link(UUID person, VerifiedAccount account) {
         Optional<LinkedAccountTable.LinkedAccount> known = accounts.of(account);
         if (known.filter(it -> !it.person().equals(person)).isPresent()) {
-            throw new StateConflict("problem.account-of-another", account.label(), identityProviders.name(account.provider()));
+            throw new StateConflict(
+                    "problem.account-of-another", account.label(), identityProviders.name(account.provider()));
         }
         if (known.isEmpty()) {
-            currentUser.as(ActingUser.person(person), () -> record("identity.account-joined", person, account.provider()));
+            currentUser.as(
+                    ActingUser.person(person), () -> record("identity.account-joined", person, account.provider()));
             newcomers.remove(account);
             // Somebody who accepts an invitation is not signed in yet, and has no other credential.
             if (person.equals(currentUser.get().person())) {
                 credentials.announce(
-                        person, "identity.elsewhere.letter", identityProviders.name(account.provider()), MyAccounts.PAGE);
+                        person,
+                        "identity.elsewhere.letter",
+                        identityProviders.name(account.provider()),
+                        MyAccounts.PAGE);
             }
         }
-        syncRoles(person, known.map(LinkedAccountTable.LinkedAccount::id).orElseGet(() -> accounts.add(person, account)), account);
+        syncRoles(
+                person,
+                known.map(LinkedAccountTable.LinkedAccount::id).orElseGet(() -> accounts.add(person, account)),
+                account);
         events.publishEvent(new AccountLinked(person));
         return person(person);
     }

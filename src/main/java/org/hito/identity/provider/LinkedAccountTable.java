@@ -30,7 +30,8 @@ class LinkedAccountTable {
     }
 
     /** @param label the text by which the person recognises the account */
-    record LinkedAccount(UUID id, UUID person, String provider, String label, Instant joinedAt, @Nullable Instant lastAt) {}
+    record LinkedAccount(
+            UUID id, UUID person, String provider, String label, Instant joinedAt, @Nullable Instant lastAt) {}
 
     /** Takes a lock, so that concurrent sign-ins with the same account run one after the other. */
     Optional<LinkedAccount> of(VerifiedAccount account) {

@@ -31,8 +31,8 @@ public class MyAccounts {
 
     public List<MyAccount> mine() {
         return accounts.of(currentUser.person()).stream()
-                .map(it ->
-                        new MyAccount(it.id(), identityProviders.name(it.provider()), it.label(), it.joinedAt(), it.lastAt()))
+                .map(it -> new MyAccount(
+                        it.id(), identityProviders.name(it.provider()), it.label(), it.joinedAt(), it.lastAt()))
                 .toList();
     }
 }

@@ -24,7 +24,8 @@ public class ProviderChecks implements IdentityCheckSource {
 
     @Override
     public List<Offer> offers(UUID person, Instant signedInAt) {
-        List<LinkedAccountTable.LinkedAccount> linked = identityProviders.names().isEmpty() ? List.of() : accounts.of(person);
+        List<LinkedAccountTable.LinkedAccount> linked =
+                identityProviders.names().isEmpty() ? List.of() : accounts.of(person);
         return linked.stream()
                 .map(LinkedAccountTable.LinkedAccount::provider)
                 .distinct()

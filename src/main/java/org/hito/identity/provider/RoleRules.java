@@ -55,7 +55,8 @@ class RoleRules {
                                 provider,
                                 identityProviders.names().isEmpty()
                                         ? "none"
-                                        : String.join(", ", identityProviders.names().keySet())));
+                                        : String.join(
+                                                ", ", identityProviders.names().keySet())));
             }
             List<RoleRule> rules = new ArrayList<>();
             roles.forEach((role, texts) ->
@@ -72,7 +73,8 @@ class RoleRules {
     /** Ids of the Entra providers that have a mail address rule but accept more than one tenant. */
     List<String> withoutSingleTenant() {
         return byProvider.keySet().stream()
-                .filter(it -> identityProviders.isEntra(it) && !identityProviders.trust(it).isSingleTenant())
+                .filter(it -> identityProviders.isEntra(it)
+                        && !identityProviders.trust(it).isSingleTenant())
                 .filter(it -> of(it).anyMatch(RoleRule::usesAddress))
                 .toList();
     }

@@ -3,17 +3,17 @@ package org.hito.identity.provider;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.audit.AuditStream;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
-import org.hito.identity.OpenToFirms;
 import org.hito.identity.AccountProvisioning;
+import org.hito.identity.OpenToFirms;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
@@ -40,7 +40,11 @@ class UnlinkAccount implements ButtonCommand<UUID, None>, SubjectLoader<UUID> {
     private final AuditLog auditLog;
 
     UnlinkAccount(
-            LinkedAccountTable accounts, IdentityProviders identityProviders, AccountProvisioning byRule, CurrentUser currentUser, AuditLog auditLog) {
+            LinkedAccountTable accounts,
+            IdentityProviders identityProviders,
+            AccountProvisioning byRule,
+            CurrentUser currentUser,
+            AuditLog auditLog) {
         this.accounts = accounts;
         this.identityProviders = identityProviders;
         this.byRule = byRule;

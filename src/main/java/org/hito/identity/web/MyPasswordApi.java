@@ -1,7 +1,7 @@
 package org.hito.identity.web;
-import io.swagger.v3.oas.annotations.media.Schema;
 
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.Objects;
 import org.hito.command.NotACommand;
 import org.hito.identity.FirmAccounts;

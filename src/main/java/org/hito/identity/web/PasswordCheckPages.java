@@ -2,11 +2,11 @@ package org.hito.identity.web;
 
 import jakarta.servlet.http.HttpSession;
 import org.hito.command.NotACommand;
-import org.hito.identity.InvalidAccountData;
-import org.hito.identity.PasswordConfirmation;
 import org.hito.identity.IdentityCheck;
+import org.hito.identity.InvalidAccountData;
 import org.hito.identity.NewCredentials;
 import org.hito.identity.OpenToFirms;
+import org.hito.identity.PasswordConfirmation;
 import org.hito.platform.Secret;
 import org.hito.platform.idempotency.Idempotency;
 import org.jspecify.annotations.Nullable;

@@ -154,7 +154,12 @@ public class Sessions {
 
     /** Completes the sign-in after the second factor. */
     public void complete(PersonView person, HttpServletRequest request, HttpServletResponse response) {
-        enter(person, partialSignIn(request).map(HalfIn::elsewhere).orElse(null), CheckMethod.PASSKEY, request, response);
+        enter(
+                person,
+                partialSignIn(request).map(HalfIn::elsewhere).orElse(null),
+                CheckMethod.PASSKEY,
+                request,
+                response);
     }
 
     /** Discards any existing session and its id, to prevent session fixation. */

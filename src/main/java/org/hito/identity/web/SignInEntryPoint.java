@@ -29,8 +29,8 @@ class SignInEntryPoint implements AuthenticationEntryPoint {
             answers.send(refusal, request, response);
         } else {
             boolean reading = HttpMethod.GET.matches(request.getMethod());
-            response.sendRedirect(
-                    request.getContextPath() + signIn(reading ? ReturnPath.requested(request) : ReturnPath.referring(request)));
+            response.sendRedirect(request.getContextPath()
+                    + signIn(reading ? ReturnPath.requested(request) : ReturnPath.referring(request)));
         }
     }
 

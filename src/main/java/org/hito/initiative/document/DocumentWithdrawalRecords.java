@@ -2,11 +2,11 @@ package org.hito.initiative.document;
 
 import java.util.List;
 import org.hito.annulment.Annulments;
+import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
-import org.hito.audit.record.AuditedRows;
 import org.springframework.stereotype.Component;
 
 /** Declares the withdrawals of files. The reason for one may describe the file, so only the team reads it. */

@@ -30,7 +30,8 @@ class ResumeWebhook implements ButtonCommand<Webhook, None> {
 
     @Override
     public Permission permission(Webhook webhook) {
-        return webhooks.permission().unless(!webhook.paused(), () -> StateConflict.harmless("problem.webhook-not-paused"));
+        return webhooks.permission()
+                .unless(!webhook.paused(), () -> StateConflict.harmless("problem.webhook-not-paused"));
     }
 
     @Override

@@ -1,7 +1,7 @@
 package org.hito.integration.webhook;
 
-import org.hito.audit.MessageHold;
 import org.hito.audit.AuditLog;
+import org.hito.audit.MessageHold;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.Redirect;

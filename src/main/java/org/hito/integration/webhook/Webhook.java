@@ -4,8 +4,8 @@ import java.net.URI;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
-import org.hito.audit.AuditStream;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditStream;
 import org.jspecify.annotations.Nullable;
 
 /**

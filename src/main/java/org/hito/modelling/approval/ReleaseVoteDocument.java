@@ -7,10 +7,10 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.hito.council.item.FrozenDocumentRenderer;
 import org.hito.council.item.FrozenDocuments;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemDocument;
-import org.hito.council.item.FrozenDocumentRenderer;
 import org.hito.council.round.FinalDecisions;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
@@ -52,7 +52,8 @@ class ReleaseVoteDocument implements FrozenDocuments, FrozenDocumentRenderer, Fi
 
     @Override
     public Optional<RenderedDocument> read(String path) {
-        return find(path).map(it -> new RenderedDocument(it.description(), "modelling/change-list :: proof", it, List.of()));
+        return find(path)
+                .map(it -> new RenderedDocument(it.description(), "modelling/change-list :: proof", it, List.of()));
     }
 
     @Override

@@ -13,8 +13,8 @@ import org.hito.modelling.comparison.ReleaseComparison;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
 import org.hito.modelling.release.ReleaseStatus;
-import org.hito.platform.PlausibilityWarnings;
 import org.hito.platform.Permission;
+import org.hito.platform.PlausibilityWarnings;
 import org.hito.platform.StateConflict;
 
 /** Freezes a draft and opens a written vote of the community's promoter council on it. */

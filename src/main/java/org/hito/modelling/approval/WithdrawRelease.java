@@ -27,8 +27,7 @@ import org.hito.platform.StateConflict;
         errors = CommandRoute.Errors.ALL,
         notice = "model-vote.withdrawn")
 @Irreversible("confirm.withdraw-model-release")
-class WithdrawRelease
-        implements InputCommand<ModelRelease, ReasonRequest, ModelRelease>, SubjectLoader<ModelRelease> {
+class WithdrawRelease implements InputCommand<ModelRelease, ReasonRequest, ModelRelease>, SubjectLoader<ModelRelease> {
 
     private final ModelReleases releases;
     private final RoundsOfInitiative rounds;

@@ -9,10 +9,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.hito.command.NotACommand;
 import org.hito.form.FieldError;
-import org.hito.form.HtmlFormDecoder;
 import org.hito.form.FormDataValidator;
 import org.hito.form.FormValidationResult;
 import org.hito.form.FormView;
+import org.hito.form.HtmlFormDecoder;
 import org.hito.modelling.comparison.ReleaseComparison;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
@@ -165,8 +165,8 @@ class GuidedChangePages {
         List<FieldError> errors = List.of();
         try {
             if ("save".equals(parameters.getFirst(HtmlFormDecoder.ACTION))) {
-                FormValidationResult answers =
-                        FormDataValidator.check(prompt.schema(), typed.data(), prompt.initial(), FormDataValidator.Mode.COMPLETE);
+                FormValidationResult answers = FormDataValidator.check(
+                        prompt.schema(), typed.data(), prompt.initial(), FormDataValidator.Mode.COMPLETE);
                 if (answers.ok()) {
                     DraftFile changed = change.apply(answers.data());
                     List<ModelFault> problems = drafts.newProblems(release, changed);

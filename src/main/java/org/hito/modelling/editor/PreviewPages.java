@@ -6,12 +6,12 @@ import java.util.Optional;
 import org.hito.command.NotACommand;
 import org.hito.form.FieldError;
 import org.hito.form.FieldType;
-import org.hito.form.HtmlFormDecoder;
 import org.hito.form.FormDataValidator;
 import org.hito.form.FormField;
 import org.hito.form.FormSchema;
 import org.hito.form.FormTexts;
 import org.hito.form.FormView;
+import org.hito.form.HtmlFormDecoder;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
 import org.hito.platform.NotFound;
@@ -78,7 +78,9 @@ class PreviewPages {
             TypedForm typed = TypedForm.of(schema, JsonNodeFactory.instance.objectNode(), parameters);
             boolean check = "check".equals(parameters.getFirst(HtmlFormDecoder.ACTION));
             List<FieldError> errors = check
-                    ? FormDataValidator.check(schema, typed.data(), typed.initial(), FormDataValidator.Mode.COMPLETE).errors().stream()
+                    ? FormDataValidator.check(schema, typed.data(), typed.initial(), FormDataValidator.Mode.COMPLETE)
+                            .errors()
+                            .stream()
                             .filter(error -> schema.field(error.field())
                                     .filter(PreviewPages::needsInitiative)
                                     .isEmpty())

@@ -2,8 +2,8 @@ package org.hito.modelling.migration;
 
 import java.util.Set;
 import java.util.UUID;
-import org.hito.audit.AuditStream;
 import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.identity.People;
@@ -30,7 +30,8 @@ public class RehearseBulkMigration implements ButtonCommand<ModelRelease, BulkPr
     private final People people;
     private final AuditLog auditLog;
 
-    RehearseBulkMigration(BulkQueue queue, OutdatedWork outdated, ModelReleases releases, People people, AuditLog auditLog) {
+    RehearseBulkMigration(
+            BulkQueue queue, OutdatedWork outdated, ModelReleases releases, People people, AuditLog auditLog) {
         this.queue = queue;
         this.outdated = outdated;
         this.releases = releases;

@@ -2,8 +2,8 @@ package org.hito.modelling.migration;
 
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.media.Schema.RequiredMode;
-import org.hito.audit.AuditStream;
 import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
@@ -53,7 +53,8 @@ public class StartBulkMigration
     @Override
     public Permission precondition(ModelRelease source) {
         BulkProgress progress = queue.progress(source.id());
-        return progress.idle().unless(progress.ready() == 0, () -> StateConflict.harmless("problem.migration.not-rehearsed"));
+        return progress.idle()
+                .unless(progress.ready() == 0, () -> StateConflict.harmless("problem.migration.not-rehearsed"));
     }
 
     @Override

@@ -50,7 +50,8 @@ public record ModelRelease(
     }
 
     Permission mayBecome(ReleaseStatus next) {
-        return Permission.granted().unless(!status.leadsTo(next), () -> new StateConflict("problem.model-release-status"));
+        return Permission.granted()
+                .unless(!status.leadsTo(next), () -> new StateConflict("problem.model-release-status"));
     }
 
     ModelRelease withStatus(ReleaseStatus next) {

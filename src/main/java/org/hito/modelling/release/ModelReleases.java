@@ -16,11 +16,11 @@ import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.platform.BadInput;
 import org.hito.platform.Ids;
+import org.hito.platform.InvisibleCharacters;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 import org.hito.platform.RequestCache;
 import org.hito.platform.StateConflict;
-import org.hito.platform.InvisibleCharacters;
 import org.hito.workflow.engine.Deployments;
 import org.hito.workflow.engine.ModelChecks;
 import org.hito.workflow.engine.ShippedModels;
@@ -196,7 +196,9 @@ public class ModelReleases implements SubjectLoader<ModelRelease> {
     public ModelRelease save(UUID id, int expectedRevision, Map<String, byte[]> changed, Set<String> removed) {
         ModelRelease draft = lock(id);
         isDraft(draft)
-                .unless(draft.revision() != expectedRevision, () -> StateConflict.harmless("problem.model-release-changed"))
+                .unless(
+                        draft.revision() != expectedRevision,
+                        () -> StateConflict.harmless("problem.model-release-changed"))
                 .require();
         SortedMap<String, byte[]> before = table.files(id);
         SortedMap<String, byte[]> files = new TreeMap<>(before);

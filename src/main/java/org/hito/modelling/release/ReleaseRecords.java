@@ -5,13 +5,13 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
-import org.hito.audit.AuditEntry;
+import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
-import org.hito.audit.record.AuditedRows;
 import org.springframework.stereotype.Component;
 
 /** Declares releases, their audit entries and their tamper comparisons. */

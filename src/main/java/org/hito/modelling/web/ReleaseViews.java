@@ -128,7 +128,8 @@ class ReleaseViews implements ApiView<ModelRelease, ReleaseViews.ReleaseDetails>
         if (release.base() != null) {
             return release.description();
         }
-        return messageFormatter.format(release.isStandard() ? "model-release.standard" : "model-release.folder", Map.of());
+        return messageFormatter.format(
+                release.isStandard() ? "model-release.standard" : "model-release.folder", Map.of());
     }
 
     private static List<ReleaseProblem> describe(List<ModelFault> faults, Predicate<ModelFault> wanted) {

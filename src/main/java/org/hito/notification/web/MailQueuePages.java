@@ -80,6 +80,8 @@ class MailQueuePages {
     private String failure(SendTestMail.TestMailResult result) {
         String detail = result.detail();
         String text = messageFormatter.format("notification.test.failed", Map.of("explanation", result.explanation()));
-        return detail == null ? text : text + " " + messageFormatter.format("notification.test.detail", Map.of("detail", detail));
+        return detail == null
+                ? text
+                : text + " " + messageFormatter.format("notification.test.detail", Map.of("detail", detail));
     }
 }

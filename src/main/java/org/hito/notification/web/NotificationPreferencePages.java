@@ -1,9 +1,9 @@
 package org.hito.notification.web;
 
 import java.util.List;
-import org.hito.notification.NotificationPreferences;
 import org.hito.notification.Frequency;
 import org.hito.notification.MyMails;
+import org.hito.notification.NotificationPreferences;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;

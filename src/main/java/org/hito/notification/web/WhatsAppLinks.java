@@ -38,7 +38,9 @@ public class WhatsAppLinks {
 
     private String link(String key, Instant when, String path) {
         String text = messages.getMessage(
-                key, new Object[] {settings.publicUrl() + path, dateFormatter.moment(when)}, LocaleContextHolder.getLocale());
+                key,
+                new Object[] {settings.publicUrl() + path, dateFormatter.moment(when)},
+                LocaleContextHolder.getLocale());
         return "https://wa.me/?text=" + UriUtils.encode(text, StandardCharsets.UTF_8);
     }
 }

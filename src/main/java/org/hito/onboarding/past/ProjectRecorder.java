@@ -49,8 +49,9 @@ class ProjectRecorder {
     /** Returns the new projects, which wait for {@link #resume}. */
     List<Project> record(PastWorkbook workbook) {
         UUID initiative = workbook.initiative().id();
-        Set<String> stored =
-                projects.names(initiative).values().stream().map(NameNormaliser::of).collect(Collectors.toSet());
+        Set<String> stored = projects.names(initiative).values().stream()
+                .map(NameNormaliser::of)
+                .collect(Collectors.toSet());
         Set<String> listed = new HashSet<>();
         List<Project> added = new ArrayList<>();
         for (PastRow row : workbook.rows(PastSheet.PROJECTS)) {

@@ -24,7 +24,11 @@ class InitiativeReversal implements ImportReversal {
     private final Indicators indicators;
     private final OperatingYearRepository operatingYearRepository;
 
-    InitiativeReversal(UnchangedRecords unchanged, Projects projects, Indicators indicators, OperatingYearRepository operatingYearRepository) {
+    InitiativeReversal(
+            UnchangedRecords unchanged,
+            Projects projects,
+            Indicators indicators,
+            OperatingYearRepository operatingYearRepository) {
         this.unchanged = unchanged;
         this.projects = projects;
         this.indicators = indicators;

@@ -2,10 +2,10 @@ package org.hito.onboarding.workbook;
 
 import java.util.UUID;
 import org.hito.annulment.batch.ImportKind;
-import org.hito.creation.importing.InitiativeImportTable;
-import org.hito.creation.importing.InitiativeNotImported;
 import org.hito.creation.importing.ImportedWorkbook;
 import org.hito.creation.importing.ImportedWorkbooks;
+import org.hito.creation.importing.InitiativeImportTable;
+import org.hito.creation.importing.InitiativeNotImported;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.TeamAccess;

@@ -9,9 +9,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.hito.form.FieldError;
-import org.hito.form.HtmlFormDecoder;
 import org.hito.form.FormField;
 import org.hito.form.FormOption;
+import org.hito.form.HtmlFormDecoder;
 import org.hito.form.RowRule;
 import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.mapping.Message;
@@ -45,7 +45,8 @@ final class WorkbookAnswers {
     private final List<MappedSheet> sheets;
     private final boolean wholeExample;
 
-    WorkbookAnswers(List<MappedSheet> sheets, InitiativeSchema schema, InitiativeImportExample example, WorkbookReport report) {
+    WorkbookAnswers(
+            List<MappedSheet> sheets, InitiativeSchema schema, InitiativeImportExample example, WorkbookReport report) {
         this.sheets = sheets;
         this.schema = schema;
         this.example = example;

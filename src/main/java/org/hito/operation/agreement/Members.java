@@ -10,8 +10,8 @@ import org.hito.council.body.Seat;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
 import org.hito.organisation.contact.ContactsWithAccount;
-import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.Organisations;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.RegisteredParticipant;
 import org.springframework.stereotype.Component;
 

@@ -6,5 +6,4 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** A signature on paper. */
-record SignAgreementForm(
-        UUID organisation, String signer, LocalDate signedOn, @Nullable List<String> evidence) {}
+record SignAgreementForm(UUID organisation, String signer, LocalDate signedOn, @Nullable List<String> evidence) {}

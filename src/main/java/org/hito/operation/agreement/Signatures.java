@@ -5,9 +5,9 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.audit.AuditStream;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.hito.identity.People;
 import org.hito.platform.StateConflict;
 import org.springframework.stereotype.Component;
@@ -38,8 +38,9 @@ class Signatures {
             boolean paper,
             List<String> evidence,
             Map<String, String> hashes) {
-        Agreement text =
-                agreementTable.last(initiative).orElseThrow(() -> StateConflict.harmless("problem.agreement-nobody-missing"));
+        Agreement text = agreementTable
+                .last(initiative)
+                .orElseThrow(() -> StateConflict.harmless("problem.agreement-nobody-missing"));
         agreementTable.add(new Signature(
                 UUID.randomUUID(),
                 initiative,

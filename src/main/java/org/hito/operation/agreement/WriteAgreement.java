@@ -3,10 +3,10 @@ package org.hito.operation.agreement;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.audit.ChangeLog;
-import org.hito.audit.AuditLog;
-import org.hito.audit.AuditEntry;
 import org.hito.command.ApiView;
 import org.hito.command.CommandRoute;
 import org.hito.command.Edit;
@@ -34,8 +34,7 @@ import tools.jackson.databind.json.JsonMapper;
         operation = "agreement_write",
         back = "/initiatives/{id}/agreement")
 @CommandForm(title = "agreement.write")
-class WriteAgreement
-        implements FormCommand<Initiative, None>, ApiView<Initiative, AgreementView>, Edit<Initiative> {
+class WriteAgreement implements FormCommand<Initiative, None>, ApiView<Initiative, AgreementView>, Edit<Initiative> {
 
     private final AgreementTable agreementTable;
     private final TeamAccess team;
@@ -105,7 +104,8 @@ class WriteAgreement
             throw StateConflict.harmless("problem.agreement-same");
         }
         int version = before.map(Agreement::version).orElse(0) + 1;
-        agreementTable.add(new Agreement(initiative, version, text, people.current().id(), clock.instant()));
+        agreementTable.add(
+                new Agreement(initiative, version, text, people.current().id(), clock.instant()));
         auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "operation.agreement-written")
                 .with("version", version)
                 .with("text", text)

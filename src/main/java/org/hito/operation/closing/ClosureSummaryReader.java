@@ -16,7 +16,8 @@ class ClosureSummaryReader implements ClosureSummaries {
     private final OperatingYearRepository operatingYearRepository;
     private final CommunityCalendar calendar;
 
-    ClosureSummaryReader(FormEntries entries, OperatingYearRepository operatingYearRepository, CommunityCalendar calendar) {
+    ClosureSummaryReader(
+            FormEntries entries, OperatingYearRepository operatingYearRepository, CommunityCalendar calendar) {
         this.entries = entries;
         this.operatingYearRepository = operatingYearRepository;
         this.calendar = calendar;
@@ -24,11 +25,12 @@ class ClosureSummaryReader implements ClosureSummaries {
 
     @Override
     public Optional<ClosureSummary> summaryOf(Initiative initiative) {
-        return entries.newest(initiative.id(), "close-in-order").flatMap(it -> operatingYearRepository.of(initiative.id()).stream()
-                .findFirst()
-                .map(last -> new ClosureSummary(
-                        calendar.dayOf(it.at()),
-                        it.data().path("farewell").asString(""),
-                        "/initiatives/" + initiative.id() + "/years/" + last.number())));
+        return entries.newest(initiative.id(), "close-in-order")
+                .flatMap(it -> operatingYearRepository.of(initiative.id()).stream()
+                        .findFirst()
+                        .map(last -> new ClosureSummary(
+                                calendar.dayOf(it.at()),
+                                it.data().path("farewell").asString(""),
+                                "/initiatives/" + initiative.id() + "/years/" + last.number())));
     }
 }

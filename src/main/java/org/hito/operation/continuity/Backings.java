@@ -29,7 +29,11 @@ class Backings {
     private final BackingLeadTimeSetting months;
 
     /** @param months how many months before its end a backing needs a preparation */
-    Backings(BackingTable table, GovernmentTermsSetting terms, CommunityCalendar calendar, BackingLeadTimeSetting months) {
+    Backings(
+            BackingTable table,
+            GovernmentTermsSetting terms,
+            CommunityCalendar calendar,
+            BackingLeadTimeSetting months) {
         this.table = table;
         this.terms = terms;
         this.calendar = calendar;
@@ -69,7 +73,8 @@ class Backings {
 
     private Stream<Backing> governments(Initiative initiative) {
         return terms.current().in(initiative.territory()).stream()
-                .map(it -> Backing.derived(initiative.id(), Kind.GOVERNMENT, it.government(), it.next(calendar.today())));
+                .map(it ->
+                        Backing.derived(initiative.id(), Kind.GOVERNMENT, it.government(), it.next(calendar.today())));
     }
 
     /** Whether it ends soon and has no preparation yet. One that has already ended is no longer due. */

@@ -35,7 +35,11 @@ class ContinuityRecords implements RecordDeclaration {
     /** A backing that comes from phase I or from a setting is corrected there. */
     @Bean
     static RowCorrections backingRegister(
-            Registers registers, Initiatives initiatives, BackingPreparations ends, BackingTable table, ExpiringBackings coming) {
+            Registers registers,
+            Initiatives initiatives,
+            BackingPreparations ends,
+            BackingTable table,
+            ExpiringBackings coming) {
         return registers
                 .corrections("backing")
                 .titledBy("it.name")

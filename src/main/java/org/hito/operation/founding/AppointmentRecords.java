@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Set;
 import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
+import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
-import org.hito.audit.record.AuditedRows;
 import org.springframework.stereotype.Component;
 
 /** Declares the founding of the operation: its director, advisers and working groups. */

@@ -1,6 +1,6 @@
 package org.hito.operation.founding;
-import io.swagger.v3.oas.annotations.media.Schema;
 
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;
 import java.util.UUID;
 import org.hito.platform.AsOfTime;

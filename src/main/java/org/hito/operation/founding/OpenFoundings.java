@@ -4,9 +4,9 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.audit.AuditStream;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.hito.initiative.DirectorChangeKind;
 import org.hito.initiative.DirectorChanged;
 import org.hito.initiative.Initiative;
@@ -114,7 +114,8 @@ class OpenFoundings {
         if (!initiatives.get(id).milestone(Phase.STRUCTURING).status().approved()) {
             foundings
                     .dropOpen(id)
-                    .forEach(it -> processes.sendMessage("initiative.withdrawn", FoundingModel.ID, it.toString(), Map.of()));
+                    .forEach(it ->
+                            processes.sendMessage("initiative.withdrawn", FoundingModel.ID, it.toString(), Map.of()));
         }
     }
 

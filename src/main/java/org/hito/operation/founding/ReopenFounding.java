@@ -77,7 +77,9 @@ class ReopenFounding
         Initiative initiative = subject.initiative();
         Founding founding = subject.founding();
         return team.permission(initiative)
-                .unless(soFar.exists(initiative, founding.thing()), () -> StateConflict.harmless("problem.founded-already"))
+                .unless(
+                        soFar.exists(initiative, founding.thing()),
+                        () -> StateConflict.harmless("problem.founded-already"))
                 .unless(
                         founding.open() || tasks.isOpen(founding.id().toString(), FoundingModel.TASKS),
                         () -> StateConflict.harmless("problem.founding-open"));

@@ -71,10 +71,12 @@ public class ActionAccess implements SubjectLoader<PlannedAction> {
         return permission
                 .unless(
                         !initiatives.status(operatingYear.initiative()).atWork(),
-                        () -> new StateConflict("problem.initiative-is." + initiatives.status(operatingYear.initiative())))
+                        () -> new StateConflict(
+                                "problem.initiative-is." + initiatives.status(operatingYear.initiative())))
                 .unless(
                         operatingYear.status() != YearStatus.APPROVED,
-                        () -> new StateConflict("problem.year-is." + operatingYear.status(), String.valueOf(operatingYear.number())));
+                        () -> new StateConflict(
+                                "problem.year-is." + operatingYear.status(), String.valueOf(operatingYear.number())));
     }
 
     static YearAction in(List<YearAction> plan, UUID id) {

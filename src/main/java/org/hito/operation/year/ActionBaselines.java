@@ -37,7 +37,8 @@ public class ActionBaselines {
     /** Empty if the action may start or has started. */
     public Optional<MissingBaseline> missing(OperatingYear operatingYear, YearAction action) {
         return named(operatingYear, action).stream()
-                .filter(it -> action.ahead() && points.of(operatingYear.initiative(), it).isEmpty())
+                .filter(it -> action.ahead()
+                        && points.of(operatingYear.initiative(), it).isEmpty())
                 .map(it -> new MissingBaseline(it.name(), points.baselinePage(operatingYear.initiative(), it)))
                 .findFirst();
     }

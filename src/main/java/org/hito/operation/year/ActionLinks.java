@@ -126,7 +126,9 @@ public class ActionLinks {
         currentUser.as(ActingUser.PROCESS, () -> {
             tell.byOwner(linkedAction.year(), linkedAction.action(), progress, note);
             return jdbc.sql("UPDATE operation_action_link SET used_at = ? WHERE action = ?")
-                    .params(Timestamp.from(clock.instant()), linkedAction.action().id())
+                    .params(
+                            Timestamp.from(clock.instant()),
+                            linkedAction.action().id())
                     .update();
         });
     }

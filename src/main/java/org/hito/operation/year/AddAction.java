@@ -39,7 +39,12 @@ public class AddAction implements FormCommand<Initiative, YearAction> {
     private final CommunityCalendar calendar;
     private final AuditLog auditLog;
 
-    AddAction(TeamAccess team, OperatingYearRepository operatingYearRepository, YearActions actions, CommunityCalendar calendar, AuditLog auditLog) {
+    AddAction(
+            TeamAccess team,
+            OperatingYearRepository operatingYearRepository,
+            YearActions actions,
+            CommunityCalendar calendar,
+            AuditLog auditLog) {
         this.team = team;
         this.operatingYearRepository = operatingYearRepository;
         this.actions = actions;

@@ -49,7 +49,8 @@ class BeginYear {
     @Transactional(propagation = Propagation.MANDATORY)
     void execute(UUID initiative) {
         LocalDate today = calendar.today();
-        Optional<OperatingYear> before = operatingYearRepository.of(initiative).stream().findFirst();
+        Optional<OperatingYear> before =
+                operatingYearRepository.of(initiative).stream().findFirst();
         Optional<OperatingYear> again = before.filter(it -> it.endedUnplanned() && it.number() >= today.getYear());
         if (again.isPresent()) {
             begun(operatingYearRepository.change(again.get().id(), OperatingYear::reopened));
@@ -73,7 +74,8 @@ class BeginYear {
     }
 
     void begun(OperatingYear operatingYear) {
-        auditLog.record(YearAuditWriter.withState(operatingYear, "operation.year-begun").with("firstQuarter", operatingYear.firstQuarter()));
+        auditLog.record(YearAuditWriter.withState(operatingYear, "operation.year-begun")
+                .with("firstQuarter", operatingYear.firstQuarter()));
         processes.start(
                 YearModel.ID,
                 operatingYear.id().toString(),

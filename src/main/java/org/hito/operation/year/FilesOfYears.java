@@ -29,6 +29,8 @@ class FilesOfYears implements ReadGrant {
         List<YearDocument> naming = papers.naming(document.initiative(), document.id());
         return !naming.isEmpty()
                 && access.sight(initiatives.get(document.initiative())).submittedOnly()
-                && naming.stream().map(YearDocument::item).anyMatch(item -> item == null || rounds.mayReadDocuments(item));
+                && naming.stream()
+                        .map(YearDocument::item)
+                        .anyMatch(item -> item == null || rounds.mayReadDocuments(item));
     }
 }

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.annulment.batch.ImportItem;
 import org.hito.audit.Amendable;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.plan.YearActions;
 import org.hito.platform.CommunityCalendar;
@@ -87,7 +87,8 @@ public class ImportedPlans {
      */
     @Transactional(propagation = Propagation.MANDATORY)
     public ImportItem add(UUID initiative, EarlierPlan plan) {
-        OperatingYear open = operatingYearRepository.open(initiative)
+        OperatingYear open = operatingYearRepository
+                .open(initiative)
                 .map(it -> operatingYearRepository.change(it.id(), same -> same))
                 .orElseThrow();
         boolean running = isBlank(open)
@@ -120,7 +121,8 @@ public class ImportedPlans {
     }
 
     static AuditEntry removed(OperatingYear operatingYear) {
-        return YearAuditWriter.of(operatingYear, YearRecords.REMOVED).with(Amendable.RECORD, String.valueOf(operatingYear.number()));
+        return YearAuditWriter.of(operatingYear, YearRecords.REMOVED)
+                .with(Amendable.RECORD, String.valueOf(operatingYear.number()));
     }
 
     private void save(UUID id, UUID initiative, EarlierPlan plan, boolean running) {

@@ -10,8 +10,8 @@ import org.hito.platform.web.DateFormatter;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.measurement.Measurement;
 import org.hito.results.reading.EndedSeries;
-import org.hito.results.reading.RatedIndicator;
 import org.hito.results.reading.RateIndicators;
+import org.hito.results.reading.RatedIndicator;
 import org.hito.results.reading.Reading;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -28,7 +28,8 @@ public class IndicatorSummaries {
     private final DateFormatter dateFormatter;
     private final Amounts amounts;
 
-    IndicatorSummaries(RateIndicators indicators, YearSubmissionTexts text, DateFormatter dateFormatter, Amounts amounts) {
+    IndicatorSummaries(
+            RateIndicators indicators, YearSubmissionTexts text, DateFormatter dateFormatter, Amounts amounts) {
         this.indicators = indicators;
         this.text = text;
         this.dateFormatter = dateFormatter;

@@ -67,7 +67,9 @@ public class OperatingYearRepository {
     /** The remarks of the council's latest decision: on this year, or on the previous one if this year has none yet. */
     public Optional<String> lastRemarks(OperatingYear operatingYear) {
         return Optional.ofNullable(
-                operatingYear.outcome() == null ? before(operatingYear).map(OperatingYear::remarks).orElse(null) : operatingYear.remarks());
+                operatingYear.outcome() == null
+                        ? before(operatingYear).map(OperatingYear::remarks).orElse(null)
+                        : operatingYear.remarks());
     }
 
     /** The one that is not closed. */
@@ -122,7 +124,11 @@ public class OperatingYearRepository {
                 .param("reported", operatingYear.reported())
                 .param("rests", operatingYear.rests())
                 .param("goal", operatingYear.goal())
-                .param("outcome", operatingYear.outcome() == null ? null : operatingYear.outcome().name())
+                .param(
+                        "outcome",
+                        operatingYear.outcome() == null
+                                ? null
+                                : operatingYear.outcome().name())
                 .param("remarks", operatingYear.remarks())
                 .param("approved", stamp(operatingYear.approvedAt()))
                 .param("closed", stamp(operatingYear.closedAt()))

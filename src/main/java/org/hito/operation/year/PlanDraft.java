@@ -58,14 +58,17 @@ public class PlanDraft {
         if (operatingYear.goal() != null) {
             return actions.of(id);
         }
-        List<YearAction> draft =
-                operatingYearRepository.before(operatingYear).map(before -> carriedOver(operatingYear, before)).orElseGet(() -> scheduled(operatingYear));
+        List<YearAction> draft = operatingYearRepository
+                .before(operatingYear)
+                .map(before -> carriedOver(operatingYear, before))
+                .orElseGet(() -> scheduled(operatingYear));
         return PlanCarryOver.within(draft, operatingYear.first(), operatingYear.last(), calendar);
     }
 
     private List<YearAction> carriedOver(OperatingYear operatingYear, OperatingYear before) {
         List<YearAction> draft = new ArrayList<>(PlanCarryOver.of(actions.of(before.id())));
-        String director = people.find(initiatives.get(operatingYear.initiative()).director())
+        String director = people.find(
+                        initiatives.get(operatingYear.initiative()).director())
                 .map(PersonView::displayName)
                 .orElse("");
         read.of(before).factors().stream().filter(YearView.FactorRating::weak).forEach(it -> {

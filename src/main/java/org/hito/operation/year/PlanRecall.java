@@ -30,7 +30,8 @@ class PlanRecall implements Recallable {
 
     @Override
     public void recalled(Item item, String grounds) {
-        OperatingYear operatingYear = operatingYearRepository.get(papers.ofItem(item.id()).orElseThrow().year());
+        OperatingYear operatingYear = operatingYearRepository.get(
+                papers.ofItem(item.id()).orElseThrow().year());
         auditLog.record(YearAuditWriter.of(operatingYear, YearRecords.PLAN_RECALLED)
                 .with("item", item.id().toString())
                 .with("grounds", grounds));

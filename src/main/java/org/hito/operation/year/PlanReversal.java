@@ -10,9 +10,9 @@ import java.util.stream.Collectors;
 import org.hito.annulment.batch.ImportItem;
 import org.hito.annulment.batch.ImportReversal;
 import org.hito.annulment.batch.KeptReason;
+import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.audit.History;
-import org.hito.audit.AuditLog;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.plan.YearActions;
 import org.hito.platform.CommunityCalendar;
@@ -75,7 +75,9 @@ class PlanReversal implements ImportReversal {
             OperatingYear operatingYear = operatingYearRepository.change(item.record(), same -> same);
             List<YearAction> plan = actions.of(operatingYear.id());
             String replaced = item.replaced();
-            if (operatingYear.reported() > 0 || (replaced != null && !operatingYear.open()) || isChanged(operatingYear, plan)) {
+            if (operatingYear.reported() > 0
+                    || (replaced != null && !operatingYear.open())
+                    || isChanged(operatingYear, plan)) {
                 kept.put(operatingYear.id(), KeptReason.CHANGED);
             } else if (removal.isUsed("operation_year", PARTS, operatingYear.id())
                     || plan.stream().anyMatch(it -> removal.isUsed("operation_action", Set.of(), it.id()))) {
@@ -111,7 +113,8 @@ class PlanReversal implements ImportReversal {
                         """)
                 .params(
                         number,
-                        OperatingYear.begun(operatingYear.initiative(), number, calendar.today(), operatingYear.begunAt())
+                        OperatingYear.begun(
+                                        operatingYear.initiative(), number, calendar.today(), operatingYear.begunAt())
                                 .firstQuarter(),
                         operatingYear.id())
                 .update();

@@ -60,7 +60,8 @@ public class ProgressRules {
     }
 
     /** An action cannot start without a baseline for its indicator. */
-    private List<FieldError> missingBaselineErrors(OperatingYear operatingYear, YearAction action, @Nullable Integer progress) {
+    private List<FieldError> missingBaselineErrors(
+            OperatingYear operatingYear, YearAction action, @Nullable Integer progress) {
         return progress == null || progress == 0
                 ? List.of()
                 : start.missing(operatingYear, action).stream()

@@ -110,7 +110,9 @@ public class ReadYear {
 
     /** The evaluation design as of the year's closure. */
     private YearView.@Nullable EvaluationDesignSummary designed(OperatingYear operatingYear) {
-        return designs.at(operatingYear.initiative(), operatingYear.closedAt() == null ? clock.instant() : operatingYear.closedAt())
+        return designs.at(
+                        operatingYear.initiative(),
+                        operatingYear.closedAt() == null ? clock.instant() : operatingYear.closedAt())
                 .map(it -> new YearView.EvaluationDesignSummary(it.own(), it.cluster()))
                 .orElse(null);
     }

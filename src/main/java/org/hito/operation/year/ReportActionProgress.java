@@ -3,8 +3,8 @@ package org.hito.operation.year;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
-import org.hito.audit.ChangeLog;
 import org.hito.audit.AuditLog;
+import org.hito.audit.ChangeLog;
 import org.hito.command.ApiView;
 import org.hito.command.CommandRoute;
 import org.hito.command.EditField;
@@ -17,8 +17,8 @@ import org.hito.operation.plan.ActionMove;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.plan.YearActions;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.PlausibilityWarnings;
 import org.hito.platform.Permission;
+import org.hito.platform.PlausibilityWarnings;
 import org.hito.platform.WorkingDays;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.annotation.Propagation;
@@ -128,7 +128,8 @@ public class ReportActionProgress
     public None execute(PlannedAction subject, ActionProgressRequest input, InputCheck check) {
         ProgressReport progressReport = rules.read(subject.year(), subject.action(), input, check);
         UUID id = subject.action().id();
-        OperatingYear operatingYear = operatingYearRepository.change(subject.year().id(), OperatingYear::requireUnderWay);
+        OperatingYear operatingYear =
+                operatingYearRepository.change(subject.year().id(), OperatingYear::requireUnderWay);
         List<YearAction> plan = actions.of(operatingYear.id());
         for (ActionMove move : moves(plan, ActionAccess.in(plan, id), progressReport)) {
             actions.change(move.after());
@@ -155,7 +156,12 @@ public class ReportActionProgress
     /** Records a report from an action's owner, who has no account. */
     @Transactional(propagation = Propagation.MANDATORY)
     void byOwner(OperatingYear seen, YearAction action, int progress, @Nullable String note) {
-        store(operatingYearRepository.change(seen.id(), OperatingYear::requireUnderWay), action.id(), progress, note, "operation.action-told-by-owner");
+        store(
+                operatingYearRepository.change(seen.id(), OperatingYear::requireUnderWay),
+                action.id(),
+                progress,
+                note,
+                "operation.action-told-by-owner");
     }
 
     private void store(OperatingYear operatingYear, UUID id, int progress, @Nullable String note, String event) {
@@ -171,6 +177,8 @@ public class ReportActionProgress
     }
 
     private List<ActionMove> moves(List<YearAction> plan, YearAction action, ProgressReport progressReport) {
-        return progressReport.end() == null ? List.of() : ActionMove.of(plan, action, progressReport.end(), progressReport.following(), calendar);
+        return progressReport.end() == null
+                ? List.of()
+                : ActionMove.of(plan, action, progressReport.end(), progressReport.following(), calendar);
     }
 }

@@ -16,7 +16,11 @@ public class ReportDraft {
     private final IndicatorSummaries indicators;
     private final YearSubmissionTexts text;
 
-    ReportDraft(OperatingYearRepository operatingYearRepository, ReadYear read, IndicatorSummaries indicators, YearSubmissionTexts text) {
+    ReportDraft(
+            OperatingYearRepository operatingYearRepository,
+            ReadYear read,
+            IndicatorSummaries indicators,
+            YearSubmissionTexts text) {
         this.operatingYearRepository = operatingYearRepository;
         this.read = read;
         this.indicators = indicators;

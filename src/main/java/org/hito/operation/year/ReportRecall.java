@@ -31,7 +31,8 @@ class ReportRecall implements Recallable {
 
     @Override
     public void recalled(Item item, String grounds) {
-        OperatingYear operatingYear = operatingYearRepository.change(papers.ofItem(item.id()).orElseThrow().year(), OperatingYear::reportRecalled);
+        OperatingYear operatingYear = operatingYearRepository.change(
+                papers.ofItem(item.id()).orElseThrow().year(), OperatingYear::reportRecalled);
         auditLog.record(YearAuditWriter.of(operatingYear, YearRecords.REPORT_RECALLED)
                 .with("item", item.id().toString())
                 .with("grounds", grounds));

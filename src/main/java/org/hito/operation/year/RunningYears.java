@@ -45,6 +45,7 @@ public class RunningYears {
         Map<UUID, List<YearAction>> plans =
                 actions.of(years.stream().map(OperatingYear::id).toList());
         return years.stream()
-                .collect(toMap(OperatingYear::initiative, it -> new RunningYear(it, plans.getOrDefault(it.id(), List.of()))));
+                .collect(toMap(
+                        OperatingYear::initiative, it -> new RunningYear(it, plans.getOrDefault(it.id(), List.of()))));
     }
 }

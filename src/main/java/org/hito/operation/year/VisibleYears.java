@@ -1,6 +1,6 @@
 package org.hito.operation.year;
-import io.swagger.v3.oas.annotations.media.Schema;
 
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -109,8 +109,11 @@ public class VisibleYears {
 
     /** Distinguishes a submitted document that was deleted outside Hito from one that never existed. */
     private ProblemException missing(OperatingYear operatingYear, int number) {
-        String path = "/initiatives/%s/years/%d/papers/%d".formatted(operatingYear.initiative(), operatingYear.number(), number);
-        return records.in(Set.of(AuditStream.initiative(operatingYear.initiative())), Set.of(YearDocumentRecords.PAPER)).stream()
+        String path = "/initiatives/%s/years/%d/papers/%d"
+                .formatted(operatingYear.initiative(), operatingYear.number(), number);
+        return records
+                .in(Set.of(AuditStream.initiative(operatingYear.initiative())), Set.of(YearDocumentRecords.PAPER))
+                .stream()
                 .filter(it -> path.equals(it.path()) && it.table() == null)
                 .findFirst()
                 .<ProblemException>map(it -> {

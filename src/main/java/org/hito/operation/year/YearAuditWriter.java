@@ -1,8 +1,8 @@
 package org.hito.operation.year;
 
 import java.util.Objects;
-import org.hito.audit.AuditStream;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditStream;
 
 /** Builds the audit entries of a year. They go into its initiative's stream and name the year. */
 final class YearAuditWriter {
@@ -20,7 +20,9 @@ final class YearAuditWriter {
                 .with("goal", operatingYear.goal())
                 .with(
                         "lastOutcome",
-                        operatingYear.outcome() == null ? null : operatingYear.outcome().name())
+                        operatingYear.outcome() == null
+                                ? null
+                                : operatingYear.outcome().name())
                 .with("councilRemarks", operatingYear.remarks())
                 .with("quartersReported", operatingYear.reported())
                 .with("approvedAt", Objects.toString(operatingYear.approvedAt(), null))

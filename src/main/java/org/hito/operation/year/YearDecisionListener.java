@@ -31,7 +31,8 @@ class YearDecisionListener {
     }
 
     private void decided(UUID id, RoundClosed event) {
-        OperatingYear operatingYear = operatingYearRepository.change(id, it -> it.decided(event.outcome(), remarks(event), event.at()));
+        OperatingYear operatingYear =
+                operatingYearRepository.change(id, it -> it.decided(event.outcome(), remarks(event), event.at()));
         auditLog.record(YearAuditWriter.withState(operatingYear, "operation.year-decided")
                 .with("outcome", event.outcome().name())
                 .with("item", event.item().toString()));

@@ -1,6 +1,6 @@
 package org.hito.operation.year;
-import io.swagger.v3.oas.annotations.media.Schema;
 
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
 import java.util.UUID;
 import org.hito.platform.Sha256;

@@ -60,7 +60,8 @@ public class YearLifecycle {
     public void plan(UUID id, String goal, List<YearAction> planned) {
         OperatingYear operatingYear = operatingYearRepository.change(id, it -> it.planned(goal));
         List<YearAction> replaced = actions.of(id);
-        List<YearAction> unfinished = operatingYearRepository.before(operatingYear)
+        List<YearAction> unfinished = operatingYearRepository
+                .before(operatingYear)
                 .map(it -> actions.of(it.id()).stream()
                         .filter(action -> !action.done())
                         .toList())
@@ -81,7 +82,8 @@ public class YearLifecycle {
     public void setPeriods(UUID id, int periods) {
         if (operatingYearRepository.get(id).periods() != periods) {
             OperatingYear operatingYear = operatingYearRepository.change(id, it -> it.withPeriods(periods));
-            auditLog.record(YearAuditWriter.of(operatingYear, YearRecords.PERIODS_CHANGED).with(YearRecords.PERIODS, periods));
+            auditLog.record(YearAuditWriter.of(operatingYear, YearRecords.PERIODS_CHANGED)
+                    .with(YearRecords.PERIODS, periods));
         }
     }
 

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.audit.AuditLog;
 import org.hito.initiative.InitiativeHeld;
-import org.hito.initiative.InitiativeOperating;
 import org.hito.initiative.InitiativeImportCorrected;
+import org.hito.initiative.InitiativeOperating;
 import org.hito.initiative.InitiativeResumed;
 import org.hito.initiative.InitiativeWithdrawn;
 import org.hito.workflow.engine.Processes;
@@ -26,7 +26,12 @@ class YearLifecycleListener {
     private final AuditLog auditLog;
     private final Clock clock;
 
-    YearLifecycleListener(OperatingYearRepository operatingYearRepository, BeginYear beginYear, Processes processes, AuditLog auditLog, Clock clock) {
+    YearLifecycleListener(
+            OperatingYearRepository operatingYearRepository,
+            BeginYear beginYear,
+            Processes processes,
+            AuditLog auditLog,
+            Clock clock) {
         this.operatingYearRepository = operatingYearRepository;
         this.beginYear = beginYear;
         this.processes = processes;
@@ -60,12 +65,15 @@ class YearLifecycleListener {
     @EventListener
     @Transactional(propagation = Propagation.MANDATORY)
     public void on(InitiativeResumed event) {
-        operatingYearRepository.open(event.initiative()).filter(OperatingYear::rests).ifPresent(open -> {
-            String key = open.id().toString();
-            operatingYearRepository.change(open.id(), it -> it.withPaused(false));
-            processes.activateBelow(YearModel.ID, key);
-            processes.sendMessage("initiative.resumed", YearModel.ID, key, Map.of());
-        });
+        operatingYearRepository
+                .open(event.initiative())
+                .filter(OperatingYear::rests)
+                .ifPresent(open -> {
+                    String key = open.id().toString();
+                    operatingYearRepository.change(open.id(), it -> it.withPaused(false));
+                    processes.activateBelow(YearModel.ID, key);
+                    processes.sendMessage("initiative.resumed", YearModel.ID, key, Map.of());
+                });
     }
 
     @EventListener
@@ -85,7 +93,8 @@ class YearLifecycleListener {
         Optional<OperatingYear> open = operatingYearRepository.open(initiative);
         open.ifPresent(it -> {
             auditLog.record(YearAuditWriter.withState(
-                    operatingYearRepository.change(it.id(), operatingYear -> operatingYear.closed(clock.instant())), "operation.year-ended"));
+                    operatingYearRepository.change(it.id(), operatingYear -> operatingYear.closed(clock.instant())),
+                    "operation.year-ended"));
             processes.sendMessage("initiative.withdrawn", YearModel.ID, it.id().toString(), Map.of());
         });
     }

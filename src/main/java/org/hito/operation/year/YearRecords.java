@@ -15,6 +15,7 @@ import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Reading;
 import org.hito.audit.Comparison.Rows;
 import org.hito.audit.HistoryEntry;
+import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.Baseline;
 import org.hito.audit.record.EntryLinks.Link;
 import org.hito.audit.record.LiveTable;
@@ -24,7 +25,6 @@ import org.hito.audit.record.RecordType;
 import org.hito.audit.record.SearchScope;
 import org.hito.audit.record.Searchable;
 import org.hito.audit.record.Summary;
-import org.hito.audit.record.AuditedRows;
 import org.hito.council.item.ItemVisibilitySql;
 import org.hito.platform.Ids;
 import org.springframework.stereotype.Component;
@@ -143,7 +143,9 @@ public class YearRecords implements RecordDeclaration {
     private static String seesYear(SearchScope scope, String initiative) {
         return "%s AND (%s OR NOT %s)"
                 .formatted(
-                        scope.sees(initiative), scope.worksIn(initiative), ItemVisibilitySql.recusedFromLatest(initiative));
+                        scope.sees(initiative),
+                        scope.worksIn(initiative),
+                        ItemVisibilitySql.recusedFromLatest(initiative));
     }
 
     private static List<Link> links(HistoryEntry entry) {

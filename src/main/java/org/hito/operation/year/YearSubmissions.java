@@ -7,8 +7,8 @@ import java.util.UUID;
 import org.hito.council.advisory.AdviceQuestion;
 import org.hito.council.advisory.AskAdvisers;
 import org.hito.council.body.Bodies;
-import org.hito.council.item.ItemKind;
 import org.hito.council.item.ItemDocument;
+import org.hito.council.item.ItemKind;
 import org.hito.council.item.Question;
 import org.hito.council.round.OpenItem;
 import org.hito.initiative.Initiative;
@@ -155,7 +155,11 @@ public class YearSubmissions {
         String content = CanonicalJson.of(json.valueToTree(view));
         String href = "/initiatives/%s/years/%d/papers/%d".formatted(year.initiative(), year.number(), number);
         return new Draft(
-                year, kind, number, content, new ItemDocument(text.paper(kind, year.number()), href, Sha256.hex(content)));
+                year,
+                kind,
+                number,
+                content,
+                new ItemDocument(text.paper(kind, year.number()), href, Sha256.hex(content)));
     }
 
     private void freeze(Draft draft, @Nullable UUID item, @Nullable UUID request) {

@@ -1,7 +1,7 @@
 package org.hito.operation.year;
-import io.swagger.v3.oas.annotations.media.Schema;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.LocalDate;
 import java.util.List;
 import org.hito.operation.plan.ActionDependencies;

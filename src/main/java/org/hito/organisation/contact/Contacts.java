@@ -2,8 +2,8 @@ package org.hito.organisation.contact;
 
 import java.util.List;
 import java.util.UUID;
-import org.hito.audit.AuditStream;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditStream;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.initiative.InitiativeAccess;

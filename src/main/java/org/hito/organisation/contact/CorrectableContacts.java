@@ -6,11 +6,11 @@ import java.util.Objects;
 import java.util.UUID;
 import org.hito.annulment.Annulments;
 import org.hito.audit.Amendable;
+import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.audit.ChangeLog;
 import org.hito.audit.SealedValues;
-import org.hito.audit.AuditLog;
-import org.hito.audit.AuditEntry;
 import org.hito.form.FieldError;
 import org.hito.identity.People;
 import org.hito.identity.Role;
@@ -123,7 +123,9 @@ class CorrectableContacts implements Correctable<Contact> {
     @Override
     public Permission correctionPermission(Contact contact) {
         return Permission.granted()
-                .unless(contact.status() != Contact.Status.ACTIVE, () -> StateConflict.harmless("problem.contact-withdrawn"));
+                .unless(
+                        contact.status() != Contact.Status.ACTIVE,
+                        () -> StateConflict.harmless("problem.contact-withdrawn"));
     }
 
     @Override

@@ -1,9 +1,9 @@
 package org.hito.organisation.contact;
 
 import java.util.UUID;
-import org.hito.audit.AuditStream;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.Irreversible;
@@ -82,9 +82,7 @@ public class EraseContact implements ButtonCommand<EraseContact.Request, Contact
     /** Administrators and auditors return to the retention page instead of the register. */
     public String pageAfter(Contact contact) {
         PersonView reader = people.current();
-        return reader.oversees()
-                ? "/retention"
-                : "/actors/" + contact.organisation();
+        return reader.oversees() ? "/retention" : "/actors/" + contact.organisation();
     }
 
     /** Users who may not erase the contact do not find it. */

@@ -36,7 +36,9 @@ class WithdrawConsent implements ButtonCommand<Contact, Contact> {
     @Override
     public Permission permission(Contact contact) {
         return Permission.granted()
-                .unless(contact.status() != Contact.Status.ACTIVE, () -> StateConflict.harmless("problem.contact-withdrawn"));
+                .unless(
+                        contact.status() != Contact.Status.ACTIVE,
+                        () -> StateConflict.harmless("problem.contact-withdrawn"));
     }
 
     @Override

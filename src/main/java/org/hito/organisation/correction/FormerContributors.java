@@ -2,9 +2,9 @@ package org.hito.organisation.correction;
 
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.audit.AuditStream;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.hito.audit.record.Aspect.OrganisationColumn;
 import org.hito.audit.record.RecordTypes;
 import org.hito.organisation.merge.ParticipantRemoval;
@@ -37,7 +37,9 @@ public class FormerContributors {
                 .params(initiative, organisation)
                 .query(String.class)
                 .optional();
-        if (name.isEmpty() || actors.hasRecords(initiative, organisation) || hasOtherRecords(initiative, organisation)) {
+        if (name.isEmpty()
+                || actors.hasRecords(initiative, organisation)
+                || hasOtherRecords(initiative, organisation)) {
             return;
         }
         actors.remove(initiative, organisation);

@@ -9,11 +9,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.hito.initiative.Initiatives;
-import org.hito.organisation.register.ParticipantsNamed;
 import org.hito.organisation.register.ChainLink;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.OrganisationCorrected;
 import org.hito.organisation.register.Organisations;
+import org.hito.organisation.register.ParticipantsNamed;
 import org.hito.platform.CurrentUser;
 import org.hito.workflow.engine.Decisions;
 import org.jspecify.annotations.Nullable;
@@ -99,8 +99,8 @@ class Admission {
             Collection<Organisation> firms,
             Map<UUID, @Nullable ChainLink> links,
             Map<UUID, Enrolment> known) {
-        Map<UUID, AdmissionTable.OtherInitiatives> elsewhere =
-                table.otherInitiatives(initiative, firms.stream().map(Organisation::id).toList());
+        Map<UUID, AdmissionTable.OtherInitiatives> elsewhere = table.otherInitiatives(
+                initiative, firms.stream().map(Organisation::id).toList());
         EligibilityRules.Current rules = eligibility.current();
         UUID by = Objects.requireNonNullElseGet(
                 currentUser.get().person(), () -> initiatives.get(initiative).directing());
@@ -138,7 +138,8 @@ class Admission {
         }
     }
 
-    static List<String> reasons(Decisions.Evaluation evaluation, AdmissionTable.@Nullable OtherInitiatives otherInitiatives) {
+    static List<String> reasons(
+            Decisions.Evaluation evaluation, AdmissionTable.@Nullable OtherInitiatives otherInitiatives) {
         List<String> reasons = new ArrayList<>(Eligibility.reasons(evaluation));
         if (otherInitiatives != null && otherInitiatives.initiatives() == 1 && !otherInitiatives.identified()) {
             reasons.add(Eligibility.NO_IDENTITY);

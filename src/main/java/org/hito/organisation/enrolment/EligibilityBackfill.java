@@ -58,7 +58,8 @@ class EligibilityBackfill {
 
     private void check(Enrolment it, EligibilityRules.Current rules) {
         Organisation firm = organisations.known(it.organisation());
-        var otherInitiatives = table.otherInitiatives(it.initiative(), List.of(firm.id())).get(firm.id());
+        var otherInitiatives =
+                table.otherInitiatives(it.initiative(), List.of(firm.id())).get(firm.id());
         Decisions.Evaluation evaluation = rules.evaluate(firm, it.chainLink(), otherInitiatives);
         Enrolment checked = it.checked(Admission.reasons(evaluation, otherInitiatives), evaluation.reference());
         table.storeVerdict(checked);

@@ -23,7 +23,10 @@ class EligibilityRecheckListener {
     private final EligibilityRules eligibility;
 
     EligibilityRecheckListener(
-            AdmissionTable table, EnrolmentAuditWriter auditLog, Organisations organisations, EligibilityRules eligibility) {
+            AdmissionTable table,
+            EnrolmentAuditWriter auditLog,
+            Organisations organisations,
+            EligibilityRules eligibility) {
         this.table = table;
         this.auditLog = auditLog;
         this.organisations = organisations;

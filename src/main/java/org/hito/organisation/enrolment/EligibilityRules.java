@@ -14,9 +14,11 @@ class EligibilityRules {
     record Current(Decisions.Table table, Region region) {
 
         Decisions.Evaluation evaluate(
-                Organisation firm, @Nullable ChainLink link, AdmissionTable.@Nullable OtherInitiatives otherInitiatives) {
-            return table.evaluate(
-                    Eligibility.inputs(firm, link, otherInitiatives == null ? 0 : otherInitiatives.initiatives(), region));
+                Organisation firm,
+                @Nullable ChainLink link,
+                AdmissionTable.@Nullable OtherInitiatives otherInitiatives) {
+            return table.evaluate(Eligibility.inputs(
+                    firm, link, otherInitiatives == null ? 0 : otherInitiatives.initiatives(), region));
         }
     }
 

@@ -59,7 +59,8 @@ final class EnrolmentFirmReading implements Reading {
                 .param(stream)
                 .query(row -> {
                     if (Objects.equals(
-                            mergedOrganisationIds.of("", row.getString("firm")), mergedOrganisationIds.of("", row.getString("gone")))) {
+                            mergedOrganisationIds.of("", row.getString("firm")),
+                            mergedOrganisationIds.of("", row.getString("gone")))) {
                         gone.add(String.valueOf(row.getString("enrolment")));
                     }
                 });

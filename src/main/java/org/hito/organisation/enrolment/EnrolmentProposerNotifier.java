@@ -24,7 +24,8 @@ class EnrolmentProposerNotifier {
     private final Team team;
     private final CurrentUser currentUser;
 
-    EnrolmentProposerNotifier(InAppNotifications inAppNotifications, Initiatives initiatives, Team team, CurrentUser currentUser) {
+    EnrolmentProposerNotifier(
+            InAppNotifications inAppNotifications, Initiatives initiatives, Team team, CurrentUser currentUser) {
         this.inAppNotifications = inAppNotifications;
         this.initiatives = initiatives;
         this.team = team;

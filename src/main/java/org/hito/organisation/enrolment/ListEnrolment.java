@@ -14,8 +14,8 @@ import org.hito.identity.People;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Team;
-import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.Organisation;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -101,11 +101,13 @@ public class ListEnrolment {
             verdicts.put(
                     it.id(),
                     outcomes.get(i)
-                            .map(found ->
-                                    new Verdict(found.status(), found.reasons(), !Admission.needsEvaluation(known.get(it.id()))))
+                            .map(found -> new Verdict(
+                                    found.status(), found.reasons(), !Admission.needsEvaluation(known.get(it.id()))))
                             .orElseGet(() -> it.kind() == null
                                     ? new Verdict(
-                                            EnrolmentStatus.INCOMPLETE, List.of(ParticipantRegister.KIND_UNKNOWN), joined)
+                                            EnrolmentStatus.INCOMPLETE,
+                                            List.of(ParticipantRegister.KIND_UNKNOWN),
+                                            joined)
                                     : new Verdict(EnrolmentStatus.ENROLLED, List.of(), joined)));
         }
         return verdicts;

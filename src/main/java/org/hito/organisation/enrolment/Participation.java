@@ -11,10 +11,10 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.hito.form.FormOption;
 import org.hito.organisation.register.ActorKind;
-import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.ChainLink;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.RegisteredParticipant;
 import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
@@ -77,7 +77,8 @@ public class Participation {
 
     /** Each value is loaded lazily, once for all firms. */
     private record Rules(
-            Supplier<EligibilityRules.Current> current, Supplier<Map<UUID, AdmissionTable.OtherInitiatives>> elsewhere) {}
+            Supplier<EligibilityRules.Current> current,
+            Supplier<Map<UUID, AdmissionTable.OtherInitiatives>> elsewhere) {}
 
     private Rules rules(UUID initiative, Collection<UUID> firms) {
         return new Rules(
@@ -112,9 +113,10 @@ public class Participation {
         if (last != null && !Admission.needsEvaluation(last)) {
             return last.living() ? Optional.empty() : Optional.of(last.reasons());
         }
-        AdmissionTable.OtherInitiatives otherInitiatives = rules.elsewhere().get().get(firm.id());
-        List<String> reasons =
-                Admission.reasons(rules.current().get().evaluate(firm, link(firm, last), otherInitiatives), otherInitiatives);
+        AdmissionTable.OtherInitiatives otherInitiatives =
+                rules.elsewhere().get().get(firm.id());
+        List<String> reasons = Admission.reasons(
+                rules.current().get().evaluate(firm, link(firm, last), otherInitiatives), otherInitiatives);
         return reasons.isEmpty() ? Optional.empty() : Optional.of(reasons);
     }
 

@@ -90,8 +90,8 @@ public class RegionChanges {
             return List.of();
         }
         EligibilityRules.Current rules = eligibility.current();
-        Map<UUID, AdmissionTable.OtherInitiatives> elsewhere =
-                table.otherInitiatives(initiative, moved.stream().map(Organisation::id).toList());
+        Map<UUID, AdmissionTable.OtherInitiatives> elsewhere = table.otherInitiatives(
+                initiative, moved.stream().map(Organisation::id).toList());
         return moved.stream()
                 .flatMap(it ->
                         change(rules, it, Objects.requireNonNull(last.get(it.id())), elsewhere.get(it.id())).stream())
@@ -118,7 +118,11 @@ public class RegionChanges {
         }
         return Admission.needsEvaluation(enrolment)
                 ? Optional.of(new Change(
-                        enrolment, firm, link, evaluation, Admission.status(Admission.reasons(evaluation, otherInitiatives))))
+                        enrolment,
+                        firm,
+                        link,
+                        evaluation,
+                        Admission.status(Admission.reasons(evaluation, otherInitiatives))))
                 : Optional.empty();
     }
 

@@ -12,10 +12,10 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.OrganisationProfileSource;
 import org.hito.organisation.register.OrganisationProfileSource.RelatedOrganisation;
 import org.hito.organisation.register.OrganisationProfileSource.Section;
-import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.TimelineEntry;
 import org.hito.organisation.register.TimelineKind;
 import org.hito.platform.CommunityCalendar;
@@ -53,7 +53,8 @@ public class FirmProfiles {
     private final CommunityCalendar calendar;
     private final MessageSource messages;
 
-    FirmProfiles(ObjectProvider<OrganisationProfileSource> sources, CommunityCalendar calendar, MessageSource messages) {
+    FirmProfiles(
+            ObjectProvider<OrganisationProfileSource> sources, CommunityCalendar calendar, MessageSource messages) {
         this.sources = sources;
         this.calendar = calendar;
         this.messages = messages;

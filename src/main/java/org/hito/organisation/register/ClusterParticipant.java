@@ -1,6 +1,6 @@
 package org.hito.organisation.register;
-import io.swagger.v3.oas.annotations.media.Schema;
 
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.Objects;
 import java.util.UUID;
 import org.hito.platform.NameNormaliser;

@@ -33,7 +33,8 @@ class OrganisationForm {
     }
 
     /** Asks the user before saving whether one of the similar organisations is meant. */
-    StartFormPage.PageLayout warnOfSimilar(StartFormPage.PageLayout page, Function<String, List<Organisation>> similarTo) {
+    StartFormPage.PageLayout warnOfSimilar(
+            StartFormPage.PageLayout page, Function<String, List<Organisation>> similarTo) {
         return page.warning(
                 "actor.similar.other", data -> similarTo.apply(data.path("name").asString("")).stream()
                         .map(this::warning)

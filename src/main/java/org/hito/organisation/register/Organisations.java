@@ -11,9 +11,9 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 import org.hito.audit.Amendable;
-import org.hito.audit.AuditStream;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.form.FormOption;
@@ -260,7 +260,8 @@ public class Organisations implements SubjectLoader<Organisation> {
     /** The organisation of a participant that a form of this initiative names. It is registered if it is new. */
     @Transactional(propagation = Propagation.MANDATORY)
     public UUID named(OrganisationFacts facts, UUID initiative) {
-        return addOrChange(facts.name(), initiative, it -> it.completedWith(facts)).id();
+        return addOrChange(facts.name(), initiative, it -> it.completedWith(facts))
+                .id();
     }
 
     /** Applies a change to the organisation with this name, which is registered if it is new. */

@@ -9,9 +9,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
-import org.hito.audit.AuditStream;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
@@ -54,7 +54,9 @@ public class ParticipantRegister {
         join(
                 initiative,
                 participantLookup,
-                facts.stream().map(told -> merge(initiative, participantLookup, told)).toList());
+                facts.stream()
+                        .map(told -> merge(initiative, participantLookup, told))
+                        .toList());
     }
 
     /** The same for contributors, which do not become participants by contributing. */
@@ -85,7 +87,8 @@ public class ParticipantRegister {
         Map<Commitment, UUID> before = store.commitments(initiative);
         List<ClusterParticipant> joining = new ArrayList<>();
         for (Commitment told : commitments) {
-            ClusterParticipant actor = merge(initiative, participantLookup, OrganisationFacts.named(told.actor(), null));
+            ClusterParticipant actor =
+                    merge(initiative, participantLookup, OrganisationFacts.named(told.actor(), null));
             Commitment commitment = told.by(actor.name());
             if (told.kind() != CommitmentKind.MONEY) {
                 joining.add(actor);
@@ -128,7 +131,8 @@ public class ParticipantRegister {
         }
         ParticipantLookup participantLookup = locked(initiative);
         Map<String, ClusterParticipant> named = new HashMap<>();
-        names.forEach(name -> named.computeIfAbsent(name, it -> merge(initiative, participantLookup, OrganisationFacts.named(it, null))));
+        names.forEach(name -> named.computeIfAbsent(
+                name, it -> merge(initiative, participantLookup, OrganisationFacts.named(it, null))));
         Map<UUID, UUID> ids = store.organisations(initiative);
         Map<String, Part> parts = new HashMap<>();
         named.forEach(
@@ -140,7 +144,10 @@ public class ParticipantRegister {
     public Optional<UUID> resolve(UUID initiative, String name) {
         ParticipantLookup participantLookup = known(initiative);
         String called = organisations.withTaxId(name).orElse(name);
-        return participantLookup.named(called).map(it -> participantLookup.organisations.get(it.id())).or(() -> organisations.resolve(called));
+        return participantLookup
+                .named(called)
+                .map(it -> participantLookup.organisations.get(it.id()))
+                .or(() -> organisations.resolve(called));
     }
 
     /** Adds a firm of the directory as a participant with this chain link. */
@@ -162,7 +169,8 @@ public class ParticipantRegister {
     public void add(UUID initiative, List<Organisation> joining, Function<Organisation, @Nullable ChainLink> link) {
         ParticipantLookup participantLookup = locked(initiative);
         store.joined(joining.stream()
-                .map(it -> participantLookup.of(it.id())
+                .map(it -> participantLookup
+                        .of(it.id())
                         .orElseGet(() -> insert(participantLookup, it, link.apply(it)))
                         .id())
                 .toList());
@@ -173,7 +181,8 @@ public class ParticipantRegister {
                         .toList()));
     }
 
-    private ClusterParticipant insert(ParticipantLookup participantLookup, Organisation organisation, @Nullable ChainLink link) {
+    private ClusterParticipant insert(
+            ParticipantLookup participantLookup, Organisation organisation, @Nullable ChainLink link) {
         String name = ClusterParticipant.normalised(organisation.name());
         String key = participantLookup.actors.containsKey(name)
                 ? name + " "
@@ -189,7 +198,8 @@ public class ParticipantRegister {
     }
 
     private static OrganisationFacts facts(Organisation it, @Nullable ChainLink link) {
-        return new OrganisationFacts(it.name(), it.kind(), link, it.size(), it.anchor(), it.municipality(), null, null, null);
+        return new OrganisationFacts(
+                it.name(), it.kind(), link, it.size(), it.anchor(), it.municipality(), null, null, null);
     }
 
     /** All organisations in an initiative's register, by name. */
@@ -284,15 +294,18 @@ public class ParticipantRegister {
     }
 
     private ClusterParticipant merge(UUID initiative, ParticipantLookup participantLookup, OrganisationFacts told) {
-        OrganisationFacts typed = organisations.withTaxId(told.name()).map(told::withName).orElse(told);
+        OrganisationFacts typed =
+                organisations.withTaxId(told.name()).map(told::withName).orElse(told);
         ClusterParticipant there = participantLookup.named(typed.name()).orElse(null);
         UUID organisation = there == null ? participantLookup.organisation(typed) : null;
         // Use the directory's name, however it was typed.
         OrganisationFacts facts = organisation == null ? typed : typed.withName(organisations.name(organisation));
         String key = ClusterParticipant.normalised(facts.name());
-        ClusterParticipant before =
-                organisation == null ? there : participantLookup.of(organisation).orElse(null);
-        ClusterParticipant after = before == null ? ClusterParticipant.first(UUID.randomUUID(), facts) : before.with(facts);
+        ClusterParticipant before = organisation == null
+                ? there
+                : participantLookup.of(organisation).orElse(null);
+        ClusterParticipant after =
+                before == null ? ClusterParticipant.first(UUID.randomUUID(), facts) : before.with(facts);
         participantLookup.actors.put(key, after);
         if (before == null) {
             UUID registered = Objects.requireNonNull(organisation);

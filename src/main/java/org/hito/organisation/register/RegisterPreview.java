@@ -27,14 +27,15 @@ public class RegisterPreview {
     /** One organisation for each row, in order. Those that are not registered get a temporary id. */
     public List<Organisation> after(UUID initiative, List<OrganisationFacts> rows) {
         Map<String, Organisation> byName = new HashMap<>(byFormerName(initiative));
-        byName.putAll(
-                table.matching(rows.stream().map(it -> NameNormaliser.of(it.name())).toList()));
-        Map<String, Organisation> byTaxId =
-                table.organisationsByTaxId(rows.stream().flatMap(it -> taxId(it).stream()).toList());
+        byName.putAll(table.matching(
+                rows.stream().map(it -> NameNormaliser.of(it.name())).toList()));
+        Map<String, Organisation> byTaxId = table.organisationsByTaxId(
+                rows.stream().flatMap(it -> taxId(it).stream()).toList());
         return rows.stream()
                 .map(row -> taxId(row)
                         .map(byTaxId::get)
-                        .orElseGet(() -> byName.getOrDefault(NameNormaliser.of(row.name()), Organisation.named(row.name())))
+                        .orElseGet(() ->
+                                byName.getOrDefault(NameNormaliser.of(row.name()), Organisation.named(row.name())))
                         .completedWith(row))
                 .toList();
     }

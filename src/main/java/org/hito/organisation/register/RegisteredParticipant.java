@@ -10,7 +10,11 @@ import java.util.UUID;
  * @param reasons the codes of the rules that it fails, or of missing data
  */
 public record RegisteredParticipant(
-        ClusterParticipant actor, UUID organisation, List<Commitment> commitments, Standing standing, List<String> reasons) {
+        ClusterParticipant actor,
+        UUID organisation,
+        List<Commitment> commitments,
+        Standing standing,
+        List<String> reasons) {
 
     public boolean takesPart() {
         return standing == Standing.PARTICIPANT || standing == Standing.TO_DECIDE;

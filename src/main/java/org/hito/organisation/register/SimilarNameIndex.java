@@ -33,7 +33,8 @@ final class SimilarNameIndex {
         this.parts = new long[this.names.size()][];
         this.index = IntStream.range(0, this.names.size())
                 .boxed()
-                .flatMapToLong(place -> lookupKeys(this.names.get(place)).stream().mapToLong(it -> hash(it) | place))
+                .flatMapToLong(
+                        place -> lookupKeys(this.names.get(place)).stream().mapToLong(it -> hash(it) | place))
                 .sorted()
                 .toArray();
     }

@@ -1,6 +1,6 @@
 package org.hito.organisation.sheet;
-import io.swagger.v3.oas.annotations.media.Schema;
 
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.UUID;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
@@ -21,7 +21,8 @@ import org.springframework.util.StringUtils;
         operation = "import_chooseEnrolment",
         notice = "actor.import.enrolment.chosen",
         errors = CommandRoute.Errors.ALL)
-class ChooseEnrolment implements InputCommand<OrganisationImport, ChooseEnrolment.EnrolmentChoiceRequest, OrganisationImport> {
+class ChooseEnrolment
+        implements InputCommand<OrganisationImport, ChooseEnrolment.EnrolmentChoiceRequest, OrganisationImport> {
 
     private static final int MAX_MUNICIPALITY = 80;
 

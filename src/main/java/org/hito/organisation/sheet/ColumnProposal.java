@@ -27,7 +27,8 @@ final class ColumnProposal {
     private final boolean namesPeople;
 
     /** @param known the field of each column whose whole heading is known */
-    ColumnProposal(Sheet sheet, List<@Nullable String> known, OrganisationSheetLabels words, HeadingKeywordMatcher topics) {
+    ColumnProposal(
+            Sheet sheet, List<@Nullable String> known, OrganisationSheetLabels words, HeadingKeywordMatcher topics) {
         this.sheet = sheet;
         this.words = words;
         this.topics = topics;

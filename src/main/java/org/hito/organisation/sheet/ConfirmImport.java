@@ -1,6 +1,6 @@
 package org.hito.organisation.sheet;
-import io.swagger.v3.oas.annotations.media.Schema;
 
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Clock;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -14,9 +14,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.hito.annulment.batch.ImportBatches;
 import org.hito.annulment.batch.ImportItem;
-import org.hito.audit.AuditStream;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
@@ -27,8 +27,8 @@ import org.hito.organisation.contact.ConsentWay;
 import org.hito.organisation.contact.ContactPurpose;
 import org.hito.organisation.correction.ImportedOrganisations;
 import org.hito.organisation.register.Organisation;
-import org.hito.organisation.register.Organisations;
 import org.hito.organisation.register.OrganisationBatches;
+import org.hito.organisation.register.Organisations;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
@@ -54,7 +54,8 @@ import org.springframework.util.StringUtils;
         notice = "actor.import.imported",
         errors = CommandRoute.Errors.ALL,
         transactional = false)
-public class ConfirmImport implements InputCommand<OrganisationImport, ConfirmImport.ImportConfirmationRequest, OrganisationImport> {
+public class ConfirmImport
+        implements InputCommand<OrganisationImport, ConfirmImport.ImportConfirmationRequest, OrganisationImport> {
 
     /**
      * The last four fields state the consent of the file's people. Without them, no contact is recorded.
@@ -175,7 +176,8 @@ public class ConfirmImport implements InputCommand<OrganisationImport, ConfirmIm
     }
 
     /** Returns false, and marks the lines, if some of them have been registered since the preview. */
-    private boolean confirm(UUID id, ImportConfirmationRequest input, @Nullable Consent consent, ImportProgress.Task running) {
+    private boolean confirm(
+            UUID id, ImportConfirmationRequest input, @Nullable Consent consent, ImportProgress.Task running) {
         register.lock();
         table.lock(id);
         OrganisationImport file = imports.get(id);
@@ -245,7 +247,8 @@ public class ConfirmImport implements InputCommand<OrganisationImport, ConfirmIm
 
     private static Organisation organisation(UUID id, ImportLine line, ImportEnrolment.@Nullable Candidate joining) {
         return joining == null
-                ? Objects.requireNonNull(line.facts()).organisation(OrganisationImport.newOrganisation(id, line.number()))
+                ? Objects.requireNonNull(line.facts())
+                        .organisation(OrganisationImport.newOrganisation(id, line.number()))
                 : joining.completed();
     }
 

@@ -5,8 +5,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.hito.form.FieldError;
 import org.hito.form.FormDataValidator;
-import org.hito.form.FormValidationResult;
 import org.hito.form.FormSchema;
+import org.hito.form.FormValidationResult;
 import org.hito.organisation.contact.ContactPerson;
 import org.hito.organisation.sheet.HeadingKeywordMatcher.Topic;
 import org.hito.platform.NameNormaliser;
@@ -82,7 +82,8 @@ final class ContactCells {
     }
 
     private FormValidationResult check(ObjectNode sent) {
-        return FormDataValidator.check(form, sent, JsonNodeFactory.instance.objectNode(), FormDataValidator.Mode.COMPLETE);
+        return FormDataValidator.check(
+                form, sent, JsonNodeFactory.instance.objectNode(), FormDataValidator.Mode.COMPLETE);
     }
 
     /** An empty answer is no consent. */

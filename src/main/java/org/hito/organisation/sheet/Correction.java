@@ -42,7 +42,9 @@ public record Correction(UUID organisation, RegisterActorForm told, boolean kind
     }
 
     private static @Nullable String town(@Nullable String before, @Nullable String said) {
-        return said == null || before != null && NameNormaliser.of(before).equals(NameNormaliser.of(said)) ? before : said;
+        return said == null || before != null && NameNormaliser.of(before).equals(NameNormaliser.of(said))
+                ? before
+                : said;
     }
 
     private static boolean alike(String before, String said) {

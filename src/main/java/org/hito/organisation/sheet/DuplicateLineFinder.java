@@ -10,8 +10,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.hito.form.FieldError;
 import org.hito.organisation.register.ClusterParticipant;
-import org.hito.organisation.register.RegisterActorForm;
 import org.hito.organisation.register.OrganisationBatches;
+import org.hito.organisation.register.RegisterActorForm;
 import org.hito.organisation.register.TaxIdRule;
 import org.hito.platform.NameNormaliser;
 import org.hito.platform.TaxId;
@@ -34,10 +34,14 @@ final class DuplicateLineFinder {
 
     /** Returns the lines, marking those whose tax id or name is already taken as invalid. */
     List<ImportLine> markDuplicates(List<ImportLine> lines) {
-        Map<String, String> taxIds = register.byTaxIds(
-                lines.stream().map(DuplicateLineFinder::taxId).filter(Objects::nonNull).toList());
-        Map<String, String> names = register.byNames(
-                lines.stream().filter(ImportLine::isValid).map(DuplicateLineFinder::name).toList());
+        Map<String, String> taxIds = register.byTaxIds(lines.stream()
+                .map(DuplicateLineFinder::taxId)
+                .filter(Objects::nonNull)
+                .toList());
+        Map<String, String> names = register.byNames(lines.stream()
+                .filter(ImportLine::isValid)
+                .map(DuplicateLineFinder::name)
+                .toList());
         List<ImportLine> found = new ArrayList<>(lines.size());
         for (ImportLine line : lines) {
             FieldError error = line.isValid() ? error(line, taxIds, names) : null;

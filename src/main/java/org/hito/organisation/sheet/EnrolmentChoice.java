@@ -1,10 +1,10 @@
 package org.hito.organisation.sheet;
 
 import java.util.UUID;
-import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.ChainLink;
 import org.hito.organisation.register.Organisation;
+import org.hito.organisation.register.OrganisationFacts;
 import org.jspecify.annotations.Nullable;
 
 /**

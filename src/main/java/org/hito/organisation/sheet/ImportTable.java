@@ -213,7 +213,8 @@ class ImportTable {
         }
     }
 
-    private List<ImportLine> lines(UUID id, LineFilter lineFilter, int after, int limit, Map<String, List<FieldError>> parsed) {
+    private List<ImportLine> lines(
+            UUID id, LineFilter lineFilter, int after, int limit, Map<String, List<FieldError>> parsed) {
         return jdbc.sql("SELECT * FROM actor_import_line WHERE import = ? AND line > ? AND " + lineFilter.condition
                         + " ORDER BY line LIMIT ?")
                 .params(id, after, limit)

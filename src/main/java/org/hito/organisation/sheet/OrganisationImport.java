@@ -86,7 +86,9 @@ public record OrganisationImport(
 
     /** The heading of a field's column, or the field's own label if it has none. */
     public Message label(String field) {
-        return heading(field).map(Message::text).orElseGet(() -> Message.of("actor.import.field." + withoutIndex(field)));
+        return heading(field)
+                .map(Message::text)
+                .orElseGet(() -> Message.of("actor.import.field." + withoutIndex(field)));
     }
 
     /** How the file was understood. For an import of an earlier version, this is built from its columns. */

@@ -90,7 +90,9 @@ public class OrganisationImportTable implements SubjectLoader<OrganisationImport
         }
     }
 
-    private PageOf<ImportLine> page(OrganisationImport read, ImportTable.LineFilter lineFilter, @Nullable String after, int limit) {
-        return PageOf.cut(table.lines(read.id(), lineFilter, line(after), limit + 1), limit, it -> Cursor.of(it.number()));
+    private PageOf<ImportLine> page(
+            OrganisationImport read, ImportTable.LineFilter lineFilter, @Nullable String after, int limit) {
+        return PageOf.cut(
+                table.lines(read.id(), lineFilter, line(after), limit + 1), limit, it -> Cursor.of(it.number()));
     }
 }

@@ -48,7 +48,8 @@ public class OrganisationImporter implements Importer {
      * @param kind of all rows, if no column has it
      * @param initiative the one that the organisations will join, or null
      */
-    public OrganisationImport read(UploadedFile file, Answers answers, @Nullable ActorKind kind, @Nullable UUID initiative) {
+    public OrganisationImport read(
+            UploadedFile file, Answers answers, @Nullable ActorKind kind, @Nullable UUID initiative) {
         return flow.store(
                 this, initiative, List.of(file), answers.with(OrganisationSchema.KIND, kind), (upload, progress) -> {
                     upload.mapping().requireValid(texts);

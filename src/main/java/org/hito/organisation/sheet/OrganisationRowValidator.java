@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.form.FieldError;
 import org.hito.form.FormDataValidator;
-import org.hito.form.FormValidationResult;
 import org.hito.form.FormSchema;
+import org.hito.form.FormValidationResult;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.ChainLink;
 import org.hito.organisation.register.FirmSize;
@@ -55,8 +55,11 @@ final class OrganisationRowValidator {
         ObjectNode sent = toFormData(line, errors);
         List<String> untold =
                 Stream.of("anchor", "constituted").filter(it -> !sent.has(it)).toList();
-        FormValidationResult outcome = FormDataValidator.check(schema, sent, json.createObjectNode(), FormDataValidator.Mode.COMPLETE);
-        outcome.errors().stream().filter(it -> !unread.contains(it.field())).forEach(it -> errors.add(withAllowedValues(it)));
+        FormValidationResult outcome =
+                FormDataValidator.check(schema, sent, json.createObjectNode(), FormDataValidator.Mode.COMPLETE);
+        outcome.errors().stream()
+                .filter(it -> !unread.contains(it.field()))
+                .forEach(it -> errors.add(withAllowedValues(it)));
         String taxId = sent.path("taxId").asString("");
         TaxIdRule.wrong(taxId).ifPresent(errors::add);
         String name = columns.of(line, Column.NAME);

@@ -128,8 +128,8 @@ public class OrganisationRowsReader {
                 .filter(it -> (" " + NameNormaliser.of(it.label()) + " ").contains(" " + typed + " "))
                 .toList();
         return field.options().stream()
-                .filter(it ->
-                        codes.contains(it.value()) || NameNormaliser.of(it.label()).equals(typed))
+                .filter(it -> codes.contains(it.value())
+                        || NameNormaliser.of(it.label()).equals(typed))
                 .findFirst()
                 .or(() -> partial.size() == 1 ? Optional.of(partial.get(0)) : Optional.empty())
                 .map(FormOption::value);

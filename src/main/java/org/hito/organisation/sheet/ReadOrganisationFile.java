@@ -175,8 +175,8 @@ class ReadOrganisationFile {
                     commands.form(RegisterOrganisation.class, null).schema(), columns, words, json);
             activities = new ActivityCells(columns.mapped());
             persons = new ContactCells(columns.mapped(), contacts.personFields(), topics);
-            comparison =
-                    new RowComparison(id, columns, check, known, corrections, new DuplicateLineFinder(register), persons.present());
+            comparison = new RowComparison(
+                    id, columns, check, known, corrections, new DuplicateLineFinder(register), persons.present());
         }
 
         void store(List<Sheet.Line> rows) {

@@ -15,8 +15,8 @@ import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.ChainLink;
 import org.hito.organisation.register.FirmSize;
 import org.hito.organisation.register.Organisation;
-import org.hito.organisation.register.Organisations;
 import org.hito.organisation.register.OrganisationFilter;
+import org.hito.organisation.register.Organisations;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.platform.web.Csv;
@@ -49,7 +49,8 @@ public class RegisterExport {
     }
 
     /** Writes all organisations that match the filter and that the user may see. */
-    public void write(SheetFormat format, OrganisationFilter filter, Locale locale, OutputStream to) throws IOException {
+    public void write(SheetFormat format, OrganisationFilter filter, Locale locale, OutputStream to)
+            throws IOException {
         write(format, locale, to, filter);
     }
 

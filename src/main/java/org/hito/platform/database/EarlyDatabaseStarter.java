@@ -11,7 +11,8 @@ import org.springframework.context.ConfigurableApplicationContext;
 public class EarlyDatabaseStarter implements ApplicationContextInitializer<ConfigurableApplicationContext> {
 
     /** Not a lambda: Spring cannot see a lambda's event type, and would catch an exception for every event and request. */
-    private record StartupFailureListener(StartingDatabase database) implements ApplicationListener<ApplicationFailedEvent> {
+    private record StartupFailureListener(StartingDatabase database)
+            implements ApplicationListener<ApplicationFailedEvent> {
         @Override
         public void onApplicationEvent(ApplicationFailedEvent failed) {
             database.abandon();

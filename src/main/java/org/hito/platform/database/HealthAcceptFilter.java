@@ -24,7 +24,8 @@ class HealthAcceptFilter extends OncePerRequestFilter {
     @Override
     protected boolean shouldNotFilter(HttpServletRequest request) {
         String accepted = String.valueOf(request.getHeader(HttpHeaders.ACCEPT));
-        return !RequestPaths.of(request).startsWith("/actuator/health") || accepted.contains("vnd.spring-boot.actuator");
+        return !RequestPaths.of(request).startsWith("/actuator/health")
+                || accepted.contains("vnd.spring-boot.actuator");
     }
 
     @Override

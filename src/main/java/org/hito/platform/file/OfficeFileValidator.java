@@ -68,8 +68,8 @@ public final class OfficeFileValidator {
      * @param maxUnpacked the limit for all parts together, in bytes
      * @throws TooLarge if it has too many parts or unpacks to more than the limit
      */
-    public static Optional<String> rejectionReason(String fileName, InputStreamSource content, String main, long maxUnpacked)
-            throws IOException {
+    public static Optional<String> rejectionReason(
+            String fileName, InputStreamSource content, String main, long maxUnpacked) throws IOException {
         try (InputStream in = content.getInputStream()) {
             if (!Arrays.equals(in.readNBytes(START.length), START)) {
                 return Optional.of(LegacyOfficeDetector.reason(content));

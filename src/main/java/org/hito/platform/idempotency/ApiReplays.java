@@ -68,7 +68,8 @@ class ApiReplays implements ResponseBodyAdvice<Object> {
                 JsonNode stored = body == null
                         ? null
                         : IdempotencyKeys.EXACT_JSON.readTree(withoutSecrets.writeValueAsBytes(body));
-                if (stored instanceof ObjectNode object && !PlausibilityWarnings.raised().isEmpty()) {
+                if (stored instanceof ObjectNode object
+                        && !PlausibilityWarnings.raised().isEmpty()) {
                     PlausibilityWarnings.raised().forEach(it -> object.withArrayProperty(ApiWarning.FIELD)
                             .add(withoutSecrets.<JsonNode>valueToTree(it)));
                 }

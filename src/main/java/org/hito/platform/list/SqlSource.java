@@ -239,8 +239,8 @@ public final class SqlSource<T> extends ListSource<T> {
         }
         if (!query.search().isEmpty()) {
             String columns = query.searched().stream().map(Column::requiredSql).collect(Collectors.joining(", "));
-            where.append(
-                    " AND %s LIKE ALL (:listWords)".formatted(SearchPatterns.plainSql("concat_ws(' ', " + columns + ")")));
+            where.append(" AND %s LIKE ALL (:listWords)"
+                    .formatted(SearchPatterns.plainSql("concat_ws(' ', " + columns + ")")));
             parameters.put("listWords", SearchPatterns.all(query.search()));
         }
         return where.toString();

@@ -125,7 +125,8 @@ class ApiDescription {
                 operation.addSecurityItem(new SecurityRequirement().addList("basic"));
                 operation.getResponses().addApiResponse("429", ApiConventions.error("Too many failed attempts"));
             }
-            ApiResponse made = createsResource(handler) ? operation.getResponses().remove("200") : null;
+            ApiResponse made =
+                    createsResource(handler) ? operation.getResponses().remove("200") : null;
             if (made != null) {
                 operation.getResponses().addApiResponse("201", made.description("Created"));
             }

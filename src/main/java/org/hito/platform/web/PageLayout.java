@@ -7,12 +7,12 @@ import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.hito.platform.AsOfTime;
 import org.hito.platform.CommunityProfile;
 import org.hito.platform.LayoutUserProvider;
-import org.hito.platform.OpenTaskCounter;
 import org.hito.platform.MenuEntry;
 import org.hito.platform.MovableClock;
-import org.hito.platform.AsOfTime;
+import org.hito.platform.OpenTaskCounter;
 import org.hito.platform.StoredEnum;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
@@ -153,7 +153,9 @@ public class PageLayout {
     public @Nullable String getAsOfWords() {
         Instant past = AsOfTime.read();
         String asked = request.getParameter(AsOfPaths.AT);
-        return past == null ? null : asked != null && asked.contains("T") ? dateFormatter.moment(past) : dateFormatter.day(past);
+        return past == null
+                ? null
+                : asked != null && asked.contains("T") ? dateFormatter.moment(past) : dateFormatter.day(past);
     }
 
     /** The requested as-of date, on a page that can only show current data. */

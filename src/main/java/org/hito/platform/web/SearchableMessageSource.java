@@ -60,7 +60,8 @@ public class SearchableMessageSource extends ReloadableResourceBundleMessageSour
     private Map<String, String> plain(Locale locale) {
         return texts(locale)
                 .collect(Collectors.toMap(
-                        it -> String.valueOf(it.getKey()), it -> SearchPatterns.plainFullText(String.valueOf(it.getValue()))));
+                        it -> String.valueOf(it.getKey()),
+                        it -> SearchPatterns.plainFullText(String.valueOf(it.getValue()))));
     }
 
     /** Returns the remainders of all keys that start with the prefix, sorted alphabetically. */

@@ -11,9 +11,9 @@ import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Rows;
 import org.hito.audit.ErasureTerms;
+import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
-import org.hito.audit.record.AuditedRows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

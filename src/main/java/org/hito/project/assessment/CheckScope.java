@@ -37,11 +37,12 @@ public class CheckScope {
     @Transactional(propagation = Propagation.MANDATORY)
     public boolean execute(UUID id, String processDefinitionId) {
         Project project = projects.get(id);
-        var evaluation = decisions.evaluate(
-                processDefinitionId, ScopeRules.DECISION, ScopeRules.inputs(answers.of(id)));
+        var evaluation =
+                decisions.evaluate(processDefinitionId, ScopeRules.DECISION, ScopeRules.inputs(answers.of(id)));
         List<ScopeFlag> found = ScopeRules.flags(evaluation);
         flags.replace(id, found);
-        auditLog.record(ProjectAuditWriter.of(project, found.isEmpty() ? "project.scope-clear" : "project.scope-flagged")
+        auditLog.record(ProjectAuditWriter.of(
+                        project, found.isEmpty() ? "project.scope-clear" : "project.scope-flagged")
                 .with("flags", found.stream().map(ScopeFlag::rule).toList())
                 .with("flagReasons", found.stream().map(ScopeFlag::reason).toList())
                 .with("inputs", evaluation.inputs())
@@ -56,6 +57,7 @@ public class CheckScope {
         for (int position = 0; position < told.size(); position++) {
             flags.answer(id, position, told.get(position));
         }
-        auditLog.record(ProjectAuditWriter.of(projects.get(id), "project.flags-answered").with("answers", told));
+        auditLog.record(ProjectAuditWriter.of(projects.get(id), "project.flags-answered")
+                .with("answers", told));
     }
 }

@@ -97,7 +97,8 @@ class ProjectFiles {
                 .views(project.initiative(), uses.keySet())
                 .forEach(it -> known.put(it.id().toString(), it));
         return uses.entrySet().stream()
-                .flatMap(it -> Stream.ofNullable(known.get(it.getKey())).map(file -> new AttachedFile(file, it.getValue())))
+                .flatMap(it ->
+                        Stream.ofNullable(known.get(it.getKey())).map(file -> new AttachedFile(file, it.getValue())))
                 .toList();
     }
 
@@ -110,7 +111,9 @@ class ProjectFiles {
         Locale locale = LocaleContextHolder.getLocale();
         DeployedForms.DeployedForm form = forms.in(entry.deployment(), entry.form());
         String use = form.schema().localised(texts.of(form, locale)).title();
-        FormDataValidator.check(form.schema(), entry.data(), entry.data(), FormDataValidator.Mode.DRAFT).documents().stream()
+        FormDataValidator.check(form.schema(), entry.data(), entry.data(), FormDataValidator.Mode.DRAFT)
+                .documents()
+                .stream()
                 .map(FormValidationResult.NamedDocument::id)
                 .forEach(it -> uses.putIfAbsent(it, use));
     }

@@ -1,7 +1,7 @@
 package org.hito.project.document;
-import io.swagger.v3.oas.annotations.media.Schema;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -10,6 +10,7 @@ import java.util.UUID;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.ContributionStatus;
 import org.hito.organisation.register.ActorKind;
+import org.hito.project.register.AuthorRole;
 import org.hito.project.register.BudgetPart;
 import org.hito.project.register.Deliverable;
 import org.hito.project.register.EarlierGates;
@@ -18,7 +19,6 @@ import org.hito.project.register.Gate;
 import org.hito.project.register.GateOutcome;
 import org.hito.project.register.GateRule;
 import org.hito.project.register.Intervention;
-import org.hito.project.register.AuthorRole;
 import org.hito.project.register.Partner;
 import org.hito.project.register.ProjectKind;
 import org.hito.project.register.ProjectStage;

@@ -20,10 +20,10 @@ import org.hito.project.assessment.GateDecision;
 import org.hito.project.assessment.GateDecisions;
 import org.hito.project.assessment.ScopeFlags;
 import org.hito.project.money.FundsFrozen;
-import org.hito.project.register.ProjectAuthorship;
 import org.hito.project.register.AuthorRole;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAccess;
+import org.hito.project.register.ProjectAuthorship;
 import org.hito.project.register.ProjectList;
 import org.hito.project.register.ProjectSheet;
 import org.hito.project.register.ProjectSummary;
@@ -229,7 +229,8 @@ public class ReadProject {
     }
 
     /** Returns the decider's name, with the director's name if the decider was the acting director. */
-    private String deciderName(UUID by, Instant at, Project project, Map<UUID, PersonView> known, List<DirectorChange> standIns) {
+    private String deciderName(
+            UUID by, Instant at, Project project, Map<UUID, PersonView> known, List<DirectorChange> standIns) {
         return DirectorChanges.actedFor(standIns, project.initiative(), by, at)
                 .map(director -> words.text("initiative.acted-for", name(known, by), name(known, director)))
                 .orElse(name(known, by));

@@ -4,8 +4,8 @@ import java.time.Clock;
 import java.util.List;
 import java.util.UUID;
 import org.hito.audit.AuditLog;
-import org.hito.council.item.ItemKind;
 import org.hito.council.item.ItemDocument;
+import org.hito.council.item.ItemKind;
 import org.hito.council.item.Question;
 import org.hito.council.round.OpenItem;
 import org.hito.initiative.Initiative;
@@ -16,9 +16,9 @@ import org.hito.project.document.SheetDraft;
 import org.hito.project.document.SheetText;
 import org.hito.project.register.Partner;
 import org.hito.project.register.Project;
+import org.hito.project.register.ProjectAuditWriter;
 import org.hito.project.register.ProjectSheet;
 import org.hito.project.register.ProjectSheets;
-import org.hito.project.register.ProjectAuditWriter;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -35,7 +35,12 @@ class AskCouncil {
     private final Clock clock;
 
     AskCouncil(
-            SheetContent content, ProjectSheets sheets, SheetText text, OpenItem openItem, AuditLog auditLog, Clock clock) {
+            SheetContent content,
+            ProjectSheets sheets,
+            SheetText text,
+            OpenItem openItem,
+            AuditLog auditLog,
+            Clock clock) {
         this.content = content;
         this.sheets = sheets;
         this.text = text;

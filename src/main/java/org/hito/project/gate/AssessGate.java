@@ -55,7 +55,10 @@ public class AssessGate {
                 decisions.evaluate(processDefinitionId, GateCriteria.DECISION, GateCriteria.inputs(project.gate()));
         Map<String, String> told = answers.of(id);
         Assessment found = GateCriteria.assess(
-                project.gate(), MandatoryGateCriteria.unmet(project, told, funding.hasFirmContribution(project)), told, evaluation);
+                project.gate(),
+                MandatoryGateCriteria.unmet(project, told, funding.hasFirmContribution(project)),
+                told,
+                evaluation);
         Assessments.StoredAssessment storedAssessment = assessments.store(id, found);
         auditLog.record(ProjectAuditWriter.of(project, "project.gate-assessed")
                 .with("gate", project.gate().name())

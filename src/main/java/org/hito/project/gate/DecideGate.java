@@ -14,18 +14,18 @@ import org.hito.project.assessment.Assessment;
 import org.hito.project.assessment.Assessments;
 import org.hito.project.assessment.GateDecision;
 import org.hito.project.assessment.GateDecisions;
-import org.hito.project.money.ProjectFunding;
 import org.hito.project.document.PromisedBaselines;
+import org.hito.project.money.ProjectFunding;
 import org.hito.project.register.Gate;
 import org.hito.project.register.GateDeciders;
 import org.hito.project.register.GateOutcome;
+import org.hito.project.register.GateResult;
 import org.hito.project.register.GateRule;
 import org.hito.project.register.Project;
-import org.hito.project.register.ProjectSheets;
 import org.hito.project.register.ProjectAuditWriter;
+import org.hito.project.register.ProjectSheets;
 import org.hito.project.register.Projects;
 import org.hito.project.register.ReleaseCondition;
-import org.hito.project.register.GateResult;
 import org.hito.workflow.task.InAppNotifications;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
@@ -104,12 +104,14 @@ public class DecideGate {
             if (verdict.person() != null && verdict.outcome() == GateOutcome.GO) {
                 toRelease(project).require();
             }
-            GateResult gateResult = project.decide(verdict.outcome(), verdict.until(), mandatoryCriteriaMet(project), now);
+            GateResult gateResult =
+                    project.decide(verdict.outcome(), verdict.until(), mandatoryCriteriaMet(project), now);
             if (gate == Gate.G2 && verdict.outcome() == GateOutcome.GO) {
                 results.freeze(project);
             }
             if (freed) {
-                auditLog.record(ProjectAuditWriter.of(project, "project.money-freed").with("item", String.valueOf(item)));
+                auditLog.record(
+                        ProjectAuditWriter.of(project, "project.money-freed").with("item", String.valueOf(item)));
             }
             decisions.store(
                     id,

@@ -5,8 +5,8 @@ import org.hito.audit.AuditLog;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
 import org.hito.council.round.Recallable;
-import org.hito.project.register.ProjectSheets;
 import org.hito.project.register.ProjectAuditWriter;
+import org.hito.project.register.ProjectSheets;
 import org.hito.project.register.Projects;
 import org.springframework.stereotype.Component;
 

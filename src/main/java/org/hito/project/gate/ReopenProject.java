@@ -19,9 +19,9 @@ import org.hito.project.document.ProjectView;
 import org.hito.project.document.ReadProject;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAccess;
+import org.hito.project.register.ProjectAuditWriter;
 import org.hito.project.register.ProjectModels;
 import org.hito.project.register.ProjectSheets;
-import org.hito.project.register.ProjectAuditWriter;
 import org.hito.project.register.Projects;
 import org.hito.workflow.engine.Processes;
 

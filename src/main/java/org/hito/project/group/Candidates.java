@@ -23,9 +23,7 @@ class Candidates {
     /** @param members the current members, who are listed even if they no longer qualify */
     List<FormOption> options(Collection<UUID> members) {
         Map<UUID, PersonView> offered = new LinkedHashMap<>();
-        people.enabled().stream()
-                .filter(it -> !it.oversees())
-                .forEach(it -> offered.put(it.id(), it));
+        people.enabled().stream().filter(it -> !it.oversees()).forEach(it -> offered.put(it.id(), it));
         people.all(members).values().forEach(it -> offered.putIfAbsent(it.id(), it));
         return offered.values().stream()
                 .map(it -> new FormOption(it.id().toString(), it.displayName()))

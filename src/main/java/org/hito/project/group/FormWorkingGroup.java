@@ -4,9 +4,9 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.audit.AuditStream;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.hito.command.CommandRoute;
 import org.hito.command.Redirect;
 import org.hito.form.FormOption;
@@ -45,7 +45,8 @@ public class FormWorkingGroup implements FormCommand<Initiative, WorkingGroup> {
     private final AuditLog auditLog;
     private final Clock clock;
 
-    FormWorkingGroup(ProjectAccess access, WorkingGroups groups, Candidates candidates, AuditLog auditLog, Clock clock) {
+    FormWorkingGroup(
+            ProjectAccess access, WorkingGroups groups, Candidates candidates, AuditLog auditLog, Clock clock) {
         this.access = access;
         this.groups = groups;
         this.candidates = candidates;

@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentUser;
 import org.hito.project.register.BudgetPart;
@@ -20,8 +20,8 @@ import org.hito.project.register.Gate;
 import org.hito.project.register.GateOutcome;
 import org.hito.project.register.Idea;
 import org.hito.project.register.Project;
-import org.hito.project.register.ProjectModels;
 import org.hito.project.register.ProjectAuditWriter;
+import org.hito.project.register.ProjectModels;
 import org.hito.project.register.Projects;
 import org.hito.project.register.Proposal;
 import org.hito.workflow.engine.Processes;
@@ -58,7 +58,11 @@ public class ImportedProjects {
     private final AuditLog auditLog;
 
     ImportedProjects(
-            Projects projects, Processes processes, CommunityCalendar calendar, CurrentUser currentUser, AuditLog auditLog) {
+            Projects projects,
+            Processes processes,
+            CommunityCalendar calendar,
+            CurrentUser currentUser,
+            AuditLog auditLog) {
         this.projects = projects;
         this.processes = processes;
         this.calendar = calendar;
@@ -72,7 +76,8 @@ public class ImportedProjects {
         Proposal proposal = new Proposal(initiative, null, it.idea(), it.results(), parts(it, begun));
         EarlierGates earlier = it.earlier();
         Project project = projects.addImported(proposal, earlier, it.deliverables(), currentUser.person(), begun);
-        AuditEntry entry = ProjectAuditWriter.idea(project, ProjectAuditWriter.budgeted(project, ProjectAuditWriter.IMPORTED))
+        AuditEntry entry = ProjectAuditWriter.idea(
+                        project, ProjectAuditWriter.budgeted(project, ProjectAuditWriter.IMPORTED))
                 .with("answers", Map.of())
                 .with("reference", project.reference())
                 .with("kind", project.idea().kind().name())

@@ -11,9 +11,9 @@ import org.hito.finance.contribution.InKindMeasure;
 import org.hito.finance.contribution.PledgeTerms;
 import org.hito.finance.contribution.Valuation;
 import org.hito.finance.ledger.Spendings;
+import org.hito.organisation.register.ClusterParticipant;
 import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.ParticipantRegister;
-import org.hito.organisation.register.ClusterParticipant;
 import org.hito.organisation.register.RegisteredParticipant;
 import org.hito.project.register.Project;
 import org.hito.project.register.PromisedContribution;
@@ -64,7 +64,8 @@ public class ProjectFunding {
                 project.contributions().stream()
                         .map(it -> promise(
                                 it,
-                                Objects.requireNonNull(organisations.get(ClusterParticipant.normalised(it.contributor())))))
+                                Objects.requireNonNull(
+                                        organisations.get(ClusterParticipant.normalised(it.contributor())))))
                         .toList());
     }
 

@@ -75,7 +75,8 @@ public class GateDeciders {
     }
 
     private static Decider director(GateRule rule, Initiative initiative) {
-        return new Decider(rule, Set.of(initiative.directing()), List.of(InAppNotifications.key("director", initiative.id())));
+        return new Decider(
+                rule, Set.of(initiative.directing()), List.of(InAppNotifications.key("director", initiative.id())));
     }
 
     private Optional<Decider> named(Collection<UUID> had) {
@@ -109,6 +110,9 @@ public class GateDeciders {
         return new Decider(
                 rule,
                 people,
-                people.stream().map(it -> InAppNotifications.key("owner", it)).sorted().toList());
+                people.stream()
+                        .map(it -> InAppNotifications.key("owner", it))
+                        .sorted()
+                        .toList());
     }
 }

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.hito.audit.AuditStream;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditStream;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the audit entries of a project. They go to its initiative's audit stream and name the project. */
@@ -47,7 +47,9 @@ public final class ProjectAuditWriter {
                                 .toList())
                 .with(
                         "results",
-                        project.results().stream().map(ProjectAuditWriter::result).toList())
+                        project.results().stream()
+                                .map(ProjectAuditWriter::result)
+                                .toList())
                 .with(
                         "partners",
                         project.partners().stream()

@@ -28,7 +28,8 @@ public class ProjectAuthorship {
         return makers;
     }
 
-    private static void add(Map<UUID, Map<AuthorRole, Instant>> makers, AuthorRole authorRole, Map<UUID, Instant> people) {
+    private static void add(
+            Map<UUID, Map<AuthorRole, Instant>> makers, AuthorRole authorRole, Map<UUID, Instant> people) {
         people.forEach((person, at) -> makers.computeIfAbsent(person, it -> new EnumMap<>(AuthorRole.class))
                 .put(authorRole, at));
     }

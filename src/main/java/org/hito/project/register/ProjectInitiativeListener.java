@@ -4,11 +4,11 @@ import java.time.Clock;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.audit.AuditLog;
+import org.hito.initiative.ClosureOutcome;
+import org.hito.initiative.ClosureOutcomes;
 import org.hito.initiative.InitiativeClosed;
 import org.hito.initiative.InitiativeHeld;
 import org.hito.initiative.InitiativeResumed;
-import org.hito.initiative.ClosureOutcome;
-import org.hito.initiative.ClosureOutcomes;
 import org.hito.workflow.engine.Processes;
 import org.hito.workflow.task.TaskOperations;
 import org.springframework.context.event.EventListener;
@@ -28,7 +28,12 @@ class ProjectInitiativeListener {
     private final Clock clock;
 
     ProjectInitiativeListener(
-            Projects projects, Processes processes, TaskOperations tasks, ClosureOutcomes settled, AuditLog auditLog, Clock clock) {
+            Projects projects,
+            Processes processes,
+            TaskOperations tasks,
+            ClosureOutcomes settled,
+            AuditLog auditLog,
+            Clock clock) {
         this.projects = projects;
         this.processes = processes;
         this.tasks = tasks;
@@ -63,7 +68,8 @@ class ProjectInitiativeListener {
             ClosureOutcome how = settled.of(event.initiative(), id);
             auditLog.record(
                     how != null && how.fate() == ClosureOutcome.Fate.HANDED_OVER
-                            ? ProjectAuditWriter.moved(project, "project.handed-over").with("keeper", how.keeper())
+                            ? ProjectAuditWriter.moved(project, "project.handed-over")
+                                    .with("keeper", how.keeper())
                             : ProjectAuditWriter.moved(project, "project.ended-with-initiative"));
             processes.sendMessage("initiative.withdrawn", ProjectModels.GATING, id.toString(), Map.of());
         }

@@ -60,7 +60,9 @@ public class Projects implements ProjectNames {
     public List<Project> all(Collection<UUID> ids) {
         // Only single projects are cached for the request. A missing one, such as a project created after the as-of
         // date, is cached too.
-        return ids.size() == 1 ? RequestCache.read(new One(ids.iterator().next()), () -> whole.all(ids)) : whole.all(ids);
+        return ids.size() == 1
+                ? RequestCache.read(new One(ids.iterator().next()), () -> whole.all(ids))
+                : whole.all(ids);
     }
 
     /** Returns the names of each working group's projects, in the order in which they were proposed. */

@@ -37,7 +37,8 @@ public class SeparationOfDuties {
     private final GateDeciderSetting decider;
     private final People people;
 
-    SeparationOfDuties(CommunitySettings settings, SeparationOfDutiesSetting byTwo, GateDeciderSetting decider, People people) {
+    SeparationOfDuties(
+            CommunitySettings settings, SeparationOfDutiesSetting byTwo, GateDeciderSetting decider, People people) {
         this.settings = settings;
         this.byTwo = byTwo;
         this.decider = decider;
@@ -66,7 +67,9 @@ public class SeparationOfDuties {
             return Optional.empty();
         }
         return isEnabled()
-                ? people.findByUsername(name).map(SeparationOfDuties::problemWith).orElse(Optional.of(DeciderProblem.UNKNOWN))
+                ? people.findByUsername(name)
+                        .map(SeparationOfDuties::problemWith)
+                        .orElse(Optional.of(DeciderProblem.UNKNOWN))
                 : Optional.of(DeciderProblem.OFF);
     }
 
@@ -74,8 +77,6 @@ public class SeparationOfDuties {
         if (!person.enabled()) {
             return Optional.of(DeciderProblem.DISABLED);
         }
-        return person.oversees()
-                ? Optional.of(DeciderProblem.ROLE)
-                : Optional.empty();
+        return person.oversees() ? Optional.of(DeciderProblem.ROLE) : Optional.empty();
     }
 }

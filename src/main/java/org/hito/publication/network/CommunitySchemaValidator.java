@@ -64,7 +64,8 @@ public class CommunitySchemaValidator {
             case "properties" -> {
                 value.properties().stream()
                         .filter(it -> data.has(it.getKey()))
-                        .forEach(it -> validate(it.getValue(), data.get(it.getKey()), path + "." + it.getKey(), faults));
+                        .forEach(
+                                it -> validate(it.getValue(), data.get(it.getKey()), path + "." + it.getKey(), faults));
                 yield true;
             }
             case "items" -> {

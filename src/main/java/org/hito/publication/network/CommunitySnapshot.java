@@ -1,6 +1,6 @@
 package org.hito.publication.network;
-import io.swagger.v3.oas.annotations.media.Schema;
 
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.LocalDate;
 import org.hito.publication.open.CommunityTotals;
 import org.hito.publication.open.PublicCommunity;

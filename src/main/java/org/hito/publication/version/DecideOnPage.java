@@ -26,7 +26,12 @@ public class DecideOnPage {
     private final CurrentUser currentUser;
     private final Clock clock;
 
-    DecideOnPage(VersionTable table, VersionAuditWriter auditLog, InAppNotifications inAppNotifications, CurrentUser currentUser, Clock clock) {
+    DecideOnPage(
+            VersionTable table,
+            VersionAuditWriter auditLog,
+            InAppNotifications inAppNotifications,
+            CurrentUser currentUser,
+            Clock clock) {
         this.table = table;
         this.auditLog = auditLog;
         this.inAppNotifications = inAppNotifications;

@@ -52,7 +52,9 @@ public class PageVersions {
 
     /** Newest first. */
     public List<PageVersion> of(UUID initiative) {
-        return access.seesMoreThanName(readable(initiative)) ? table.of(initiative) : visibleToAdministrator(initiative);
+        return access.seesMoreThanName(readable(initiative))
+                ? table.of(initiative)
+                : visibleToAdministrator(initiative);
     }
 
     private List<PageVersion> visibleToAdministrator(UUID initiative) {

@@ -1,9 +1,9 @@
 package org.hito.publication.version;
 
 import java.time.Instant;
-import org.hito.audit.AuditStream;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.hito.platform.Sha256;
 import org.springframework.stereotype.Component;
 

@@ -10,10 +10,10 @@ import java.util.Set;
 import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Rows;
+import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.LiveTable;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
-import org.hito.audit.record.AuditedRows;
 import org.springframework.stereotype.Component;
 
 /** Declares the versions of an initiative's public page. */

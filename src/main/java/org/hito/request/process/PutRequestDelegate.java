@@ -2,9 +2,9 @@ package org.hito.request.process;
 
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.delegate.JavaDelegate;
-import org.hito.request.SubmitRequestToCouncil;
 import org.hito.request.Request;
 import org.hito.request.RequestTable;
+import org.hito.request.SubmitRequestToCouncil;
 import org.hito.workflow.engine.Models;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
@@ -29,7 +29,8 @@ class PutRequestDelegate implements JavaDelegate {
         Request request = requests.ofProcess(call.getProcessBusinessKey()).orElseThrow();
         String question = models.labelIn(
                 call.getProcessDefinitionId(), call.getCurrentActivityId(), LocaleContextHolder.getLocale());
-        execution.setVariable("itemId", submitRequestToCouncil.execute(request, question).toString());
+        execution.setVariable(
+                "itemId", submitRequestToCouncil.execute(request, question).toString());
         execution.setVariable("initiativeId", request.initiative().toString());
     }
 }

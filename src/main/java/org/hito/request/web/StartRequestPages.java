@@ -100,11 +100,19 @@ class StartRequestPages {
         StartableProcess process = types.require(type, initiative);
         String list = "/initiatives/" + initiative + "/requests";
         String path = list + "/new/" + process.key();
-        PageLayout.Crumb back =
-                new PageLayout.Crumb(list, messages.getMessage("requests.title", null, LocaleContextHolder.getLocale()));
+        PageLayout.Crumb back = new PageLayout.Crumb(
+                list, messages.getMessage("requests.title", null, LocaleContextHolder.getLocale()));
         return new Start(
                 forms.blank(process, initiative),
-                new PageLayout("requests.new", null, "requests.new.do", types.name(process), path, true, back, initiative)
+                new PageLayout(
+                                "requests.new",
+                                null,
+                                "requests.new.do",
+                                types.name(process),
+                                path,
+                                true,
+                                back,
+                                initiative)
                         .keepingDraftsAt(path + "/draft"));
     }
 }

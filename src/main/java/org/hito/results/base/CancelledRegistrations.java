@@ -3,8 +3,8 @@ package org.hito.results.base;
 import java.time.LocalDate;
 import java.util.List;
 import org.hito.initiative.InitiativeAccess;
-import org.hito.organisation.register.OrganisationProfileSource;
 import org.hito.organisation.register.Organisation;
+import org.hito.organisation.register.OrganisationProfileSource;
 import org.hito.platform.TaxId;
 import org.hito.platform.web.DateFormatter;
 import org.hito.spreadsheet.mapping.Message;
@@ -43,7 +43,8 @@ class CancelledRegistrations implements OrganisationProfileSource {
                         """
                                 .formatted(InitiativeAccess.SEEN)))
                 .param("nit", FirmCounter.number(nit))
-                .query((row, index) -> Message.of("base.cancelled.sign", dateFormatter.day(row.getObject(1, LocalDate.class)))
+                .query((row, index) -> Message.of(
+                                "base.cancelled.sign", dateFormatter.day(row.getObject(1, LocalDate.class)))
                         .in(texts))
                 .list();
     }

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.audit.AuditStream;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.SupersededDecisions;
@@ -34,7 +34,11 @@ class BaselineDecisionListener implements Recallable {
     private final AuditLog auditLog;
 
     BaselineDecisionListener(
-            BaselineChanges changes, Indicators indicators, SupersededDecisions supersededDecisions, InAppNotifications inAppNotifications, AuditLog auditLog) {
+            BaselineChanges changes,
+            Indicators indicators,
+            SupersededDecisions supersededDecisions,
+            InAppNotifications inAppNotifications,
+            AuditLog auditLog) {
         this.changes = changes;
         this.indicators = indicators;
         this.supersededDecisions = supersededDecisions;
@@ -97,11 +101,12 @@ class BaselineDecisionListener implements Recallable {
         BaselineChange it = changes.ofItem(item.id()).orElseThrow();
         Indicator indicator = indicators.locked(it.indicator());
         changes.decide(it.id(), BaselineChange.Status.REFUSED);
-        auditLog.record(AuditEntry.of(AuditStream.initiative(indicator.initiative()), "results.baseline-change-recalled")
-                .with("id", indicator.id().toString())
-                .with("indicator", indicator.name())
-                .with("baseline", it.baseline().value())
-                .with("day", it.baseline().on().toString())
-                .with("grounds", grounds));
+        auditLog.record(
+                AuditEntry.of(AuditStream.initiative(indicator.initiative()), "results.baseline-change-recalled")
+                        .with("id", indicator.id().toString())
+                        .with("indicator", indicator.name())
+                        .with("baseline", it.baseline().value())
+                        .with("day", it.baseline().on().toString())
+                        .with("grounds", grounds));
     }
 }

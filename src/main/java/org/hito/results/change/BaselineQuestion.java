@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Collectors;
-import org.hito.council.item.MessageLineTemplates;
-import org.hito.council.item.TitleTemplates;
 import org.hito.council.item.ItemKind;
+import org.hito.council.item.MessageLineTemplates;
 import org.hito.council.item.Question;
+import org.hito.council.item.TitleTemplates;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.CurrentUser;
@@ -31,7 +31,11 @@ class BaselineQuestion implements TitleTemplates {
     private final MessageSource texts;
 
     BaselineQuestion(
-            Initiatives initiatives, CurrentUser currentUser, Amounts amounts, DateFormatter dateFormatter, MessageSource texts) {
+            Initiatives initiatives,
+            CurrentUser currentUser,
+            Amounts amounts,
+            DateFormatter dateFormatter,
+            MessageSource texts) {
         this.initiatives = initiatives;
         this.currentUser = currentUser;
         this.amounts = amounts;

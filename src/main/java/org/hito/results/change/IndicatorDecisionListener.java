@@ -70,7 +70,8 @@ class IndicatorDecisionListener implements Recallable {
 
     /** A reopened decision has a new item, which supersedes the one with the request. */
     private UUID original(UUID item) {
-        SupersededDecisions.Link earlier = supersededDecisions.of(List.of(item)).earlier().get(item);
+        SupersededDecisions.Link earlier =
+                supersededDecisions.of(List.of(item)).earlier().get(item);
         return earlier == null ? item : original(earlier.item());
     }
 
@@ -94,7 +95,9 @@ class IndicatorDecisionListener implements Recallable {
             });
         }
         inAppNotifications.put(
-                TEAM.stream().map(role -> InAppNotifications.key(role, initiative)).toList(),
+                TEAM.stream()
+                        .map(role -> InAppNotifications.key(role, initiative))
+                        .toList(),
                 event,
                 Map.of("indicator", indicator.name(), "path", "/initiatives/" + initiative + "/results"),
                 initiative);

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.audit.ChangeLog;
-import org.hito.audit.AuditLog;
-import org.hito.audit.AuditEntry;
 import org.hito.command.CommandRoute;
 import org.hito.command.Edit;
 import org.hito.command.Versioned;
@@ -133,7 +133,11 @@ public class DesignEvaluation
                 .map(it -> {
                     Baseline baseline = Objects.requireNonNull(it.baseline());
                     return "%s: %s %s (%s)"
-                            .formatted(it.name(), amounts.of(baseline.value()), it.unit(), dateFormatter.day(baseline.on()));
+                            .formatted(
+                                    it.name(),
+                                    amounts.of(baseline.value()),
+                                    it.unit(),
+                                    dateFormatter.day(baseline.on()));
                 })
                 .reduce((one, other) -> one + "\n" + other);
     }

@@ -1,6 +1,6 @@
 package org.hito.results.design;
-import io.swagger.v3.oas.annotations.media.Schema;
 
+import io.swagger.v3.oas.annotations.media.Schema;
 import org.hito.results.indicator.ResultLevel;
 import org.jspecify.annotations.Nullable;
 

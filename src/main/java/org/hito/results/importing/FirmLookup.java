@@ -33,7 +33,9 @@ final class FirmLookup {
 
     @Nullable
     Organisation find(ValueCell cell) {
-        return cell.isOfFirm() ? taxId(cell).map(byTaxId::get).orElse(byName.get(NameNormaliser.of(cell.firm()))) : null;
+        return cell.isOfFirm()
+                ? taxId(cell).map(byTaxId::get).orElse(byName.get(NameNormaliser.of(cell.firm())))
+                : null;
     }
 
     private static Optional<String> taxId(ValueCell cell) {

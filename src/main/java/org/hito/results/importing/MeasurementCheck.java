@@ -45,7 +45,8 @@ class MeasurementCheck {
     private final OrganisationBatches register;
     private final MessageSource texts;
 
-    MeasurementCheck(RecordMeasurement record, Measurements measurements, OrganisationBatches register, MessageSource texts) {
+    MeasurementCheck(
+            RecordMeasurement record, Measurements measurements, OrganisationBatches register, MessageSource texts) {
         this.record = record;
         this.measurements = measurements;
         this.register = register;

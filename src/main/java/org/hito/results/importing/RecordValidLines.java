@@ -33,7 +33,9 @@ import org.springframework.context.MessageSource;
         query = {"decimal", "dateOrder", "periodKind", "indicator", "series", "valueColumn"},
         operation = "lines_right",
         customPage = true)
-public class RecordValidLines implements InputCommand<TextImport, RecordValidLines.RecordValidLinesRequest, RecordValidLines.PartialImportResult> {
+public class RecordValidLines
+        implements InputCommand<
+                TextImport, RecordValidLines.RecordValidLinesRequest, RecordValidLines.PartialImportResult> {
 
     /** @param others unknown keys */
     @Schema(name = "SentText")

@@ -31,7 +31,8 @@ class MeasurementCorrections {
     private final Amounts amounts;
     private final MessageSource texts;
 
-    MeasurementCorrections(Measurements measurements, DateFormatter dateFormatter, Amounts amounts, MessageSource texts) {
+    MeasurementCorrections(
+            Measurements measurements, DateFormatter dateFormatter, Amounts amounts, MessageSource texts) {
         this.measurements = measurements;
         this.dateFormatter = dateFormatter;
         this.amounts = amounts;
@@ -45,7 +46,8 @@ class MeasurementCorrections {
     List<FormOption> offered(Indicator indicator) {
         List<FormOption> offered = new ArrayList<>(running(indicator).stream()
                 .sorted(Comparator.comparing(Measurement::on).reversed())
-                .map(it -> new FormOption(it.id().toString(), dateFormatter.day(it.on()) + ": " + amounts.of(it.value())))
+                .map(it ->
+                        new FormOption(it.id().toString(), dateFormatter.day(it.on()) + ": " + amounts.of(it.value())))
                 .toList());
         if (!offered.isEmpty()) {
             Locale language = LocaleContextHolder.getLocale();
@@ -56,7 +58,9 @@ class MeasurementCorrections {
     }
 
     boolean isStale(Indicator indicator, @Nullable String named) {
-        return named != null && !named.equals(NONE) && findCorrected(indicator, named).isEmpty();
+        return named != null
+                && !named.equals(NONE)
+                && findCorrected(indicator, named).isEmpty();
     }
 
     Optional<Measurement> findCorrected(Indicator indicator, @Nullable String named) {

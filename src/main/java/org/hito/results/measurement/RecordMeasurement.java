@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.hito.annulment.batch.ImportItem;
-import org.hito.audit.AuditStream;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.hito.command.CommandRoute;
 import org.hito.form.FieldError;
 import org.hito.form.FormOption;
@@ -153,7 +153,8 @@ public class RecordMeasurement implements FormCommand<Indicator, Measurement> {
     }
 
     private Measurement createAndLog(Indicator indicator, RecordMeasurementForm form, Map<String, String> evidence) {
-        Measurement wrong = corrections.findCorrected(indicator, form.corrects()).orElse(null);
+        Measurement wrong =
+                corrections.findCorrected(indicator, form.corrects()).orElse(null);
         Measurement made = new Measurement(
                 UUID.randomUUID(),
                 indicator.id(),

@@ -35,7 +35,8 @@ public record IndicatorValueRow(
             Baseline baseline = series.baseline();
             if (baseline != null) {
                 Kind kind = series.number() == 1 ? Kind.BASELINE : Kind.ANOTHER_BASELINE;
-                told.add(new IndicatorValueRow(null, kind, baseline.on(), baseline.value(), baseline.source(), List.of()));
+                told.add(new IndicatorValueRow(
+                        null, kind, baseline.on(), baseline.value(), baseline.source(), List.of()));
             }
             measurements.stream()
                     .filter(it -> it.series() == series.number())

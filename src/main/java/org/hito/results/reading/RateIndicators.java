@@ -103,8 +103,8 @@ public class RateIndicators {
     /** The readings of these indicators, each with only its latest measurement. The caller checks who may read them. */
     Map<UUID, RatedIndicator> latestById(Collection<UUID> ids) {
         List<Indicator> all = indicators.withIds(ids);
-        Map<UUID, LocalDate> ended =
-                initiativeEndDates.ofClosed(all.stream().map(Indicator::initiative).collect(Collectors.toSet()));
+        Map<UUID, LocalDate> ended = initiativeEndDates.ofClosed(
+                all.stream().map(Indicator::initiative).collect(Collectors.toSet()));
         return readLatest(all, ended)
                 .collect(Collectors.toMap(it -> it.indicator().id(), it -> it));
     }
@@ -184,7 +184,8 @@ public class RateIndicators {
                 LocalDate replacedOn = calendar.dayOf(replacedAt);
                 TargetPath targetPath = new TargetPath(baseline, series, indicator.direction());
                 int missed = missed(indicator, last.on(), replacedOn);
-                Decisions.Row row = judged(table, DataAvailability.COMPARABLE, missed, targetPath.lag(last.on(), last.value()));
+                Decisions.Row row =
+                        judged(table, DataAvailability.COMPARABLE, missed, targetPath.lag(last.on(), last.value()));
                 earlier.add(new EndedSeries(
                         last, targetPath.expected(last.on()), Reading.valueOf(row.text("reading")), replacedOn));
             }

@@ -115,7 +115,9 @@ public class SheetReader {
             if (zip.getEntry(main) == null) {
                 throw book.rejected(zip.getEntry("encrypted-package") == null ? UNSUPPORTED : LOCKED);
             }
-            requireSafe(OfficeFileValidator.rejectionReason(name, new ByteArrayResource(content), main, MAX_UNPACKED), book);
+            requireSafe(
+                    OfficeFileValidator.rejectionReason(name, new ByteArrayResource(content), main, MAX_UNPACKED),
+                    book);
             if (excel.isPresent()) {
                 XlsxParser.parse(zip, main, book);
             } else {

@@ -41,7 +41,10 @@ public final class Vocabulary<T> {
     }
 
     public Vocabulary<T> add(T meaning, Collection<String> words) {
-        words.stream().map(NameNormaliser::of).filter(it -> !it.isEmpty()).forEach(it -> meanings.putIfAbsent(it, meaning));
+        words.stream()
+                .map(NameNormaliser::of)
+                .filter(it -> !it.isEmpty())
+                .forEach(it -> meanings.putIfAbsent(it, meaning));
         return this;
     }
 

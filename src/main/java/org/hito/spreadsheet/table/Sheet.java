@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param headingRows from the top, with each group heading filled in across its columns
  * @param lines the data rows that are not empty
  */
-public record Sheet(String name, List<String> header, List<Line> headingRows, List<Line> lines, List<IgnoredPart> left) {
+public record Sheet(
+        String name, List<String> header, List<Line> headingRows, List<Line> lines, List<IgnoredPart> left) {
 
     public static final int MAX_LINES = 50_000;
     public static final int MAX_COLUMNS = 2_500;

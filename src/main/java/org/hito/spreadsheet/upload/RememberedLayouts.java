@@ -62,7 +62,8 @@ class RememberedLayouts {
         if (!mapping.singleSheet() || mapping.sheet().sheet().headingRow() == 0) {
             return Optional.empty();
         }
-        return Optional.of(Sha256.hex(
-                mapping.sheet().sheet().header().stream().map(NameNormaliser::of).collect(Collectors.joining("\n"))));
+        return Optional.of(Sha256.hex(mapping.sheet().sheet().header().stream()
+                .map(NameNormaliser::of)
+                .collect(Collectors.joining("\n"))));
     }
 }

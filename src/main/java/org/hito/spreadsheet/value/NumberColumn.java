@@ -144,8 +144,8 @@ public final class NumberColumn {
             return Reading.unread(cell, text.isValid() ? ValueError.OTHER_DECIMAL_SIGN : ValueError.NOT_A_NUMBER);
         }
         return text.powerOfTen(unit)
-                .map(it ->
-                        Reading.of(TypedNumber.plain(value.get().scaleByPowerOfTen(it)), FootnoteMarks.isMarked(cell.text())))
+                .map(it -> Reading.of(
+                        TypedNumber.plain(value.get().scaleByPowerOfTen(it)), FootnoteMarks.isMarked(cell.text())))
                 .orElseGet(() -> Reading.unread(cell, ValueError.OTHER_UNIT));
     }
 

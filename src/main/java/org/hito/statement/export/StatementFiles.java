@@ -16,9 +16,9 @@ import org.hito.finance.statement.StatementScope;
 import org.hito.identity.community.Logos;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CommunityProfile;
+import org.hito.platform.NameNormaliser;
 import org.hito.platform.PdfPrinter;
 import org.hito.platform.PdfSheet;
-import org.hito.platform.NameNormaliser;
 import org.hito.platform.web.XlsxSheet;
 import org.hito.statement.export.StatementLayout.Content;
 import org.hito.statement.export.StatementTable.Column;
@@ -61,8 +61,8 @@ public class StatementFiles {
 
     /** A file name without extension. */
     public String name(FunderStatement statement) {
-        return NameNormaliser.of(text.get("statement.of", statement.funder().name())).replace(' ', '-') + "-"
-                + Objects.requireNonNullElse(statement.to(), calendar.today());
+        return NameNormaliser.of(text.get("statement.of", statement.funder().name()))
+                        .replace(' ', '-') + "-" + Objects.requireNonNullElse(statement.to(), calendar.today());
     }
 
     /** The name of an issued file. */

@@ -101,7 +101,8 @@ public class FunderStatements {
 
     private void validate(StatementScope scope) {
         if (scope.from() != null && scope.to() != null && scope.from().isAfter(scope.to())) {
-            throw new BadInput("problem.days-backwards", dateFormatter.day(scope.from()), dateFormatter.day(scope.to()));
+            throw new BadInput(
+                    "problem.days-backwards", dateFormatter.day(scope.from()), dateFormatter.day(scope.to()));
         }
         if (scope.initiative() != null) {
             access.visible(scope.initiative());

@@ -3,9 +3,9 @@ package org.hito.workflow.assignment;
 import java.util.List;
 import java.util.Set;
 import org.hito.audit.Comparison;
+import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
-import org.hito.audit.record.AuditedRows;
 import org.springframework.stereotype.Component;
 
 /** Declares the chamber's groups. */

@@ -3,9 +3,9 @@ package org.hito.workflow.assignment;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.audit.AuditStream;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
 import org.springframework.context.ApplicationEventPublisher;
@@ -31,9 +31,10 @@ public class TaskGroups {
 
     /** Sorted by name. */
     public List<TaskGroup> all() {
-        return RequestCache.read(new All(), () -> jdbc.sql("SELECT * FROM inbox_group WHERE NOT deleted ORDER BY name, id")
-                .query(Rows.of(TaskGroup.class))
-                .list());
+        return RequestCache.read(
+                new All(), () -> jdbc.sql("SELECT * FROM inbox_group WHERE NOT deleted ORDER BY name, id")
+                        .query(Rows.of(TaskGroup.class))
+                        .list());
     }
 
     private record All() {}

@@ -31,7 +31,10 @@ public final class AnswerChanges {
                     after == null ? null : after.get(name)));
         } else if (hasRows(before) || hasRows(after)) {
             for (int i = 0; i < Math.max(size(before), size(after)); i++) {
-                compare(path + "[" + i + "]", before == null ? null : before.get(i), after == null ? null : after.get(i));
+                compare(
+                        path + "[" + i + "]",
+                        before == null ? null : before.get(i),
+                        after == null ? null : after.get(i));
             }
         } else if (!orNullNode(before).equals(orNullNode(after))) {
             found.putObject(path).set("before", orNullNode(before)).set("after", orNullNode(after));

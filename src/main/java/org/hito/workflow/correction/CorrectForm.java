@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import org.hito.audit.AuditStream;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.hito.platform.BadInput;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.StateConflict;
@@ -134,9 +134,7 @@ public class CorrectForm {
         UUID person = currentUser.person();
         Instant now = later(before.at());
         entries.correct(before, preparedForm.form(), after, grounds, person, now);
-        auditLog.record(AuditEntry.of(
-                        AuditStream.initiativeOrSystem(before.initiative()),
-                        "task.corrected")
+        auditLog.record(AuditEntry.of(AuditStream.initiativeOrSystem(before.initiative()), "task.corrected")
                 .with("task", before.task())
                 .with("process", before.process())
                 .with("element", task.row().element())

@@ -116,8 +116,9 @@ public class Deadlines {
     }
 
     private Stream<DeadlineSource> ownedByUser() {
-        boolean inNoTeam =
-                team.membershipsIfFew(people.current().id()).filter(List::isEmpty).isPresent();
+        boolean inNoTeam = team.membershipsIfFew(people.current().id())
+                .filter(List::isEmpty)
+                .isPresent();
         return inNoTeam ? owned().filter(DeadlineSource::ownedOutsideTeams) : owned();
     }
 

@@ -70,7 +70,8 @@ class EngineSettings extends AbstractCamundaConfiguration {
         engine.setHistoryEventHandler(new StepHistoryHandler(() -> beans.getBean(AuditLog.EngineHistory.class)));
         engine.setHistoryEventProducer(new CachingHistoryEventProducer());
         engine.setEnforceHistoryTimeToLive(true);
-        // Nothing may be deleted before {@link ProcessHistoryArchiver} has archived it, so no removal time is written either.
+        // Nothing may be deleted before {@link ProcessHistoryArchiver} has archived it, so no removal time is written
+        // either.
         engine.setHistoryCleanupEnabled(false);
         engine.setHistoryCleanupStrategy(ProcessEngineConfiguration.HISTORY_CLEANUP_STRATEGY_END_TIME_BASED);
         engine.setHistoryRemovalTimeStrategy(ProcessEngineConfiguration.HISTORY_REMOVAL_TIME_STRATEGY_NONE);

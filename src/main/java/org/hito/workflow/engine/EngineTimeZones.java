@@ -45,7 +45,8 @@ final class EngineTimeZones {
                 }
             }
         }
-        return new EngineTimeZones(spells.isEmpty() ? List.of(new ZonePeriod(LocalDateTime.MIN, likely.get(0))) : spells);
+        return new EngineTimeZones(
+                spells.isEmpty() ? List.of(new ZonePeriod(LocalDateTime.MIN, likely.get(0))) : spells);
     }
 
     private static ZoneId zone(LocalDateTime written, LocalDateTime utc, List<ZoneId> likely) {

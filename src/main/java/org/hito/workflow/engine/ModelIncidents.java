@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.audit.AuditStream;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.hito.platform.ActingUser;
 import org.hito.platform.AfterRequest;
 import org.hito.platform.CurrentUser;
@@ -104,7 +104,8 @@ public class ModelIncidents {
     private final CurrentUser currentUser;
     private final Clock clock;
 
-    ModelIncidents(JdbcClient jdbc, AuditLog auditLog, TransactionTemplate transaction, CurrentUser currentUser, Clock clock) {
+    ModelIncidents(
+            JdbcClient jdbc, AuditLog auditLog, TransactionTemplate transaction, CurrentUser currentUser, Clock clock) {
         this.jdbc = jdbc;
         this.auditLog = auditLog;
         this.transaction = transaction;
@@ -140,7 +141,8 @@ public class ModelIncidents {
                        CAST(:since AS timestamptz)
                 FROM inbox_task t WHERE t.id = :task AND t.state = 'OPEN'
                 """;
-        currentUser.as(ActingUser.PROCESS, () -> transaction.execute(status -> store(query, Map.of("task", task), failure)));
+        currentUser.as(
+                ActingUser.PROCESS, () -> transaction.execute(status -> store(query, Map.of("task", task), failure)));
     }
 
     /** Stores the incident after the request's transaction has been rolled back. Further attempts at the same step add none. */

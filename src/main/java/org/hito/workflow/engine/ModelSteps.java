@@ -119,7 +119,8 @@ final class ModelSteps {
     private static void walkDefaultPath(FlowNode from, Set<FlowNode> walked) {
         if (walked.add(from)) {
             SequenceFlow usual = from instanceof ExclusiveGateway gateway ? gateway.getDefault() : null;
-            (usual == null ? from.getOutgoing() : List.of(usual)).forEach(it -> walkDefaultPath(it.getTarget(), walked));
+            (usual == null ? from.getOutgoing() : List.of(usual))
+                    .forEach(it -> walkDefaultPath(it.getTarget(), walked));
         }
     }
 

@@ -1,8 +1,8 @@
 package org.hito.workflow.external;
 
 import java.util.List;
-import org.hito.audit.AuditStream;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditStream;
 import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
@@ -25,9 +25,7 @@ class ExternalTaskRecords implements RecordDeclaration {
     }
 
     static AuditEntry entry(String event, ExternalTaskRow task, ExternalStep step) {
-        return AuditEntry.of(
-                        AuditStream.initiativeOrSystem(task.initiative()),
-                        event)
+        return AuditEntry.of(AuditStream.initiativeOrSystem(task.initiative()), event)
                 .with("externalTask", task.id())
                 .with("process", task.process())
                 .with("element", task.element())

@@ -2,10 +2,10 @@ package org.hito.workflow.history;
 
 import java.util.Comparator;
 import java.util.List;
-import org.hito.audit.AuditStream;
+import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditLog.EngineRow;
-import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditStream;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;

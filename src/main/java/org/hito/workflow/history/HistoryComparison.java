@@ -7,8 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.hito.audit.History.EntryRef;
 import org.hito.audit.AuditLog.EngineRow;
+import org.hito.audit.History.EntryRef;
 import org.hito.workflow.history.HistoryMismatch.Step;
 import org.hito.workflow.history.HistoryMismatch.Tree;
 import org.hito.workflow.history.LoggedHistory.Logged;
@@ -89,7 +89,8 @@ final class HistoryComparison {
         return mismatch(row, HistoryMismatch.INSERTED, "", value(row, HistoryValues.STARTED), null);
     }
 
-    private HistoryMismatch mismatch(EngineRow row, String field, String logged, String found, @Nullable EntryRef entry) {
+    private HistoryMismatch mismatch(
+            EngineRow row, String field, String logged, String found, @Nullable EntryRef entry) {
         return new HistoryMismatch(
                 tree(row),
                 row.process(),

@@ -126,7 +126,9 @@ final class MethodCheck {
     }
 
     private Stream<FlowNode> reachedWithout(String station) {
-        return diagramGraph.reached(diagramGraph.start(), it -> it.getId().equals(station) || DiagramGraph.startsSideBranch(it)).stream();
+        return diagramGraph
+                .reached(diagramGraph.start(), it -> it.getId().equals(station) || DiagramGraph.startsSideBranch(it))
+                .stream();
     }
 
     /** The id, if the model has lost the element. */

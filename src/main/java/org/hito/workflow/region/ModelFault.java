@@ -38,9 +38,7 @@ public record ModelFault(
     }
 
     /** The check also runs on the command line, without an application context. */
-    private static final MessageSource MESSAGES = MessageBundles.of(
-            SchemaReason.BUNDLE,
-            "i18n/workflow");
+    private static final MessageSource MESSAGES = MessageBundles.of(SchemaReason.BUNDLE, "i18n/workflow");
 
     public static ModelFault error(String file, String element, String key, Object... arguments) {
         return new ModelFault(file, element, Severity.ERROR, key, List.of(arguments));

@@ -148,7 +148,8 @@ final class ProcessCheck {
             return;
         }
         for (SequenceFlow flow : gateway.getOutgoing()) {
-            if (flow.equals(gateway.getDefault()) != DiagramGraph.condition(flow).isEmpty()) {
+            if (flow.equals(gateway.getDefault())
+                    != DiagramGraph.condition(flow).isEmpty()) {
                 refuse(flow, "gateway-flows");
             }
         }

@@ -5,9 +5,9 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.audit.AuditStream;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.StateConflict;
 import org.hito.workflow.engine.Processes;
@@ -73,7 +73,8 @@ public class CompleteTask {
         processes.completeTask(taskId, facts);
     }
 
-    static AuditEntry entry(TaskRow row, TaskForms.PreparedForm preparedForm, FormSubmission.Accepted accepted, Instant now) {
+    static AuditEntry entry(
+            TaskRow row, TaskForms.PreparedForm preparedForm, FormSubmission.Accepted accepted, Instant now) {
         AuditStream stream = AuditStream.initiativeOrSystem(row.initiative());
         AuditEntry entry = AuditEntry.of(stream, "task.submitted")
                 .with("task", row.id())

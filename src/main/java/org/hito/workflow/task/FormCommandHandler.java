@@ -6,8 +6,8 @@ import org.hito.command.CommandDefinition;
 import org.hito.command.CommandHandler;
 import org.hito.command.Confirmation;
 import org.hito.command.Edit;
-import org.hito.command.Route;
 import org.hito.command.FormDataRequest;
+import org.hito.command.Route;
 import org.hito.command.Target;
 import org.hito.platform.past.TodayOnly;
 import org.springframework.context.MessageSource;
@@ -34,7 +34,8 @@ record FormCommandHandler<S, R>(
 
     String show(HttpServletRequest request, Model model) {
         Visit<S> visit = visit(request, model, true);
-        TaskForms.PreparedForm form = FormCommands.command(definition).preselect(visit.form, visit.subject, visit.target);
+        TaskForms.PreparedForm form =
+                FormCommands.command(definition).preselect(visit.form, visit.subject, visit.target);
         return pages.blank(visit.layout, form, model);
     }
 
@@ -76,7 +77,8 @@ record FormCommandHandler<S, R>(
                 title,
                 target.expand(route.path()),
                 page.branching(),
-                new StartFormPage.PageLayout.Crumb(definition.back(subject, target).path(), backLabel),
+                new StartFormPage.PageLayout.Crumb(
+                        definition.back(subject, target).path(), backLabel),
                 definition.subjects().initiative(subject));
         return new Visit<>(
                 target, subject, form, FormCommands.command(definition).layout(standard, subject, model));

@@ -65,7 +65,8 @@ public class FormCommands {
     }
 
     /** @param outcome makes the return value from the subject and the result */
-    <S, R, T> T submit(CommandDefinition<S, R> definition, Target route, FormDataRequest sent, BiFunction<S, R, T> outcome) {
+    <S, R, T> T submit(
+            CommandDefinition<S, R> definition, Target route, FormDataRequest sent, BiFunction<S, R, T> outcome) {
         Target target = target(definition, route, sent);
         return commands.execute(definition, target, subject -> {
             FormCommand<S, R> command = command(definition);
@@ -108,7 +109,8 @@ public class FormCommands {
         return permittedForm(definition, definition.subjects().find(target), target, toFillIn);
     }
 
-    <S> TaskForms.PreparedForm permittedForm(CommandDefinition<S, ?> definition, S subject, Target target, boolean toFillIn) {
+    <S> TaskForms.PreparedForm permittedForm(
+            CommandDefinition<S, ?> definition, S subject, Target target, boolean toFillIn) {
         definition.command().permission(subject).require();
         TaskForms.PreparedForm form = form(definition, subject, target);
         if (toFillIn) {

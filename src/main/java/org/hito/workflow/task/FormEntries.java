@@ -117,7 +117,8 @@ public class FormEntries implements FormAnswerSource {
     }
 
     /** Stores imported answers as part of the dossier of the phase with this process. */
-    public void addImported(UUID initiative, String partOf, DeployedForm form, ObjectNode data, UUID author, Instant at) {
+    public void addImported(
+            UUID initiative, String partOf, DeployedForm form, ObjectNode data, UUID author, Instant at) {
         UUID id = UUID.randomUUID();
         jdbc.sql(
                         """

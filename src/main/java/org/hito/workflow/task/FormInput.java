@@ -56,7 +56,10 @@ public final class FormInput {
 
     /** For a form whose options depend on the answers: validates against a variant that the command has derived from them. */
     public <F> F validate(
-            TaskForms.PreparedForm variant, ObjectNode answers, Class<F> type, Function<Answers, List<FieldError>> rules) {
+            TaskForms.PreparedForm variant,
+            ObjectNode answers,
+            Class<F> type,
+            Function<Answers, List<FieldError>> rules) {
         FormSubmission.Accepted valid =
                 submission.accept(variant.schema(), answers, variant.initial(), initiative, rules);
         accepted = valid;

@@ -8,14 +8,14 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.command.InputChecks;
 import org.hito.command.FormDataRequest;
+import org.hito.command.InputChecks;
 import org.hito.document.Documents;
 import org.hito.form.FieldError;
 import org.hito.form.FormDataValidator;
 import org.hito.form.FormInvalid;
-import org.hito.form.FormValidationResult;
 import org.hito.form.FormSchema;
+import org.hito.form.FormValidationResult;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
 import org.hito.workflow.prefill.AttachmentReuse;
@@ -59,7 +59,8 @@ public class FormSubmission {
             @Nullable ObjectNode initial,
             @Nullable UUID initiative,
             Function<Answers, List<FieldError>> between) {
-        FormValidationResult outcome = check(schema, AttachmentReuse.apply(schema, sent), initial, FormDataValidator.Mode.COMPLETE);
+        FormValidationResult outcome =
+                check(schema, AttachmentReuse.apply(schema, sent), initial, FormDataValidator.Mode.COMPLETE);
         Map<String, String> evidence = evidence(outcome, initial, initiative);
         List<FieldError> errors = new ArrayList<>(outcome.errors());
         outcome.documents().stream()
@@ -123,12 +124,14 @@ public class FormSubmission {
         checks.reject(form, errors);
     }
 
-    private FormValidationResult check(FormSchema schema, ObjectNode sent, @Nullable ObjectNode initial, FormDataValidator.Mode mode) {
+    private FormValidationResult check(
+            FormSchema schema, ObjectNode sent, @Nullable ObjectNode initial, FormDataValidator.Mode mode) {
         return FormDataValidator.check(schema, sent, initial == null ? json.createObjectNode() : initial, mode);
     }
 
     /** A withdrawn file may stay where it is already attached, but cannot be attached anew. */
-    private Map<String, String> evidence(FormValidationResult outcome, @Nullable ObjectNode initial, @Nullable UUID initiative) {
+    private Map<String, String> evidence(
+            FormValidationResult outcome, @Nullable ObjectNode initial, @Nullable UUID initiative) {
         return outcome.documents().isEmpty() || initiative == null
                 ? Map.of()
                 : documents

@@ -97,7 +97,9 @@ public class HandleTask {
         }
         TaskForms.PreparedForm handed = forms.prepareForDisplay(task);
         tags.replace(
-                Target.NONE.with("id", id), () -> draftState(id, requireWorkable(id).draft()), () -> {
+                Target.NONE.with("id", id),
+                () -> draftState(id, requireWorkable(id).draft()),
+                () -> {
                     ObjectNode accepted =
                             submission.acceptDraft(handed.schema(), FormSubmission.required(data), handed.initial());
                     storeDraft(id, accepted);

@@ -30,7 +30,8 @@ public class InAppNotifications {
      * @param event its text is {@code notice.<event>} in i18n, whose placeholders are the keys of {@code args}
      * @param args may include {@code path}, the page that it is about if that is not the initiative's page
      */
-    public record InAppNotification(UUID id, String event, Map<String, Object> args, @Nullable UUID initiative, Instant at) {
+    public record InAppNotification(
+            UUID id, String event, Map<String, Object> args, @Nullable UUID initiative, Instant at) {
 
         /** Returns the page that it links to, or null. */
         public @Nullable String path() {
@@ -213,7 +214,8 @@ public class InAppNotifications {
      */
     public List<InAppNotification> mine(int limit) {
         Audience.PersonKeys personKeys = audience.of(currentUser.person());
-        return personKeys.bind(jdbc.sql("SELECT n.* FROM inbox_notice n WHERE n.id IN (" + OF_KEYS
+        return personKeys
+                .bind(jdbc.sql("SELECT n.* FROM inbox_notice n WHERE n.id IN (" + OF_KEYS
                         + (personKeys.inMany() ? " UNION ALL " + OF_ROLES : "")
                         + ") ORDER BY n.at DESC, n.id LIMIT :limit"))
                 .param("now", Timestamp.from(clock.instant()))
@@ -231,7 +233,8 @@ public class InAppNotifications {
 
     void dismiss(UUID notice) {
         Audience.PersonKeys personKeys = audience.of(currentUser.person());
-        int dismissed = personKeys.bind(jdbc.sql(
+        int dismissed = personKeys
+                .bind(jdbc.sql(
                         """
                         INSERT INTO inbox_notice_dismissed (notice, person)
                         SELECT id, :person FROM inbox_notice WHERE id = :notice AND %s

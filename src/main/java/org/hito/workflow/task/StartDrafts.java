@@ -66,7 +66,8 @@ public class StartDrafts {
                         preparedForm.schema().id(),
                         preparedForm.topic().toString())
                 .query((row, n) -> new Draft(
-                        FormDataValidator.carriedOver(preparedForm.schema(), (ObjectNode) json.readTree(row.getString("data"))),
+                        FormDataValidator.carriedOver(
+                                preparedForm.schema(), (ObjectNode) json.readTree(row.getString("data"))),
                         row.getTimestamp("saved_at").toInstant(),
                         FormVersion.parse(row.getString("version")).orElse(null)))
                 .optional();
@@ -86,8 +87,8 @@ public class StartDrafts {
                 Target.of(currentUser.person()),
                 () -> find(preparedForm).map(Draft::data).orElse(null),
                 () -> {
-                    ObjectNode accepted =
-                            submission.acceptDraft(preparedForm.schema(), FormSubmission.required(data), preparedForm.initial());
+                    ObjectNode accepted = submission.acceptDraft(
+                            preparedForm.schema(), FormSubmission.required(data), preparedForm.initial());
                     save(preparedForm, accepted);
                     return accepted;
                 });

@@ -14,9 +14,9 @@ import java.util.stream.Stream;
 import org.hito.command.Confirmation;
 import org.hito.command.FormVersion;
 import org.hito.form.FieldError;
-import org.hito.form.HtmlFormDecoder;
 import org.hito.form.FormDataValidator;
 import org.hito.form.FormInvalid;
+import org.hito.form.HtmlFormDecoder;
 import org.hito.platform.AfterRequest;
 import org.hito.platform.PlausibilityWarnings;
 import org.hito.platform.ProblemException;
@@ -123,7 +123,8 @@ public class StartFormPage {
 
         /** The same page with another subject line. */
         public PageLayout about(@Nullable String text) {
-            return new PageLayout(title, lead, button, text, path, branching, back, initiative, warnings, anyway, drafts);
+            return new PageLayout(
+                    title, lead, button, text, path, branching, back, initiative, warnings, anyway, drafts);
         }
 
         /** The same page with other message keys. */
@@ -159,7 +160,8 @@ public class StartFormPage {
         }
 
         public PageLayout keepingDraftsAt(String place) {
-            return new PageLayout(title, lead, button, about, path, branching, back, initiative, warnings, anyway, place);
+            return new PageLayout(
+                    title, lead, button, about, path, branching, back, initiative, warnings, anyway, place);
         }
     }
 
@@ -188,7 +190,8 @@ public class StartFormPage {
     /** Shows the initial form, or its draft if one was saved. */
     public String blank(PageLayout pageLayout, PreparedForm preparedForm, Model model) {
         Optional<StartDrafts.Draft> kept = drafts.find(preparedForm);
-        ObjectNode data = kept.map(it -> FormDataValidator.overlay(preparedForm.schema(), it.data(), preparedForm.initial()))
+        ObjectNode data = kept.map(
+                        it -> FormDataValidator.overlay(preparedForm.schema(), it.data(), preparedForm.initial()))
                 .orElseGet(preparedForm::data);
         model.addAttribute("resumed", kept.isPresent());
         kept.map(StartDrafts.Draft::version).ifPresent(it -> model.addAttribute(VERSION, it));
@@ -196,15 +199,16 @@ public class StartFormPage {
     }
 
     /** Re-renders the fields after an answer that others depend on has changed. */
-    public String fields(PageLayout pageLayout, PreparedForm preparedForm, MultiValueMap<String, String> params, Model model) {
+    public String fields(
+            PageLayout pageLayout, PreparedForm preparedForm, MultiValueMap<String, String> params, Model model) {
         edited(pageLayout, preparedForm, TypedForm.plain(params), List.of(), model);
         return "form/fields :: fields(form=${form})";
     }
 
     /** Autosaves the input as a draft. */
     public void keep(PreparedForm preparedForm, MultiValueMap<String, String> params) {
-        Idempotency.prepare(
-                () -> drafts.save(preparedForm, browser.decode(preparedForm.schema(), TypedForm.plain(params), preparedForm.initial())));
+        Idempotency.prepare(() -> drafts.save(
+                preparedForm, browser.decode(preparedForm.schema(), TypedForm.plain(params), preparedForm.initial())));
     }
 
     /**
@@ -213,7 +217,11 @@ public class StartFormPage {
      * @param act runs the use case with the data and returns the next view
      */
     public String sent(
-            PageLayout pageLayout, PreparedForm form, NativeWebRequest request, Model model, Function<ObjectNode, String> act) {
+            PageLayout pageLayout,
+            PreparedForm form,
+            NativeWebRequest request,
+            Model model,
+            Function<ObjectNode, String> act) {
         return sent(pageLayout, form, request, model, null, act);
     }
 
@@ -296,7 +304,8 @@ public class StartFormPage {
         }
         return question == null
                 ? next
-                : new Confirmation(question, pageLayout.about(), pageLayout.path(), pageLayout.path(), typed).show(model);
+                : new Confirmation(question, pageLayout.about(), pageLayout.path(), pageLayout.path(), typed)
+                        .show(model);
     }
 
     /** Returns the plausibility warnings that the command raised. */
@@ -310,13 +319,15 @@ public class StartFormPage {
         FormVersion version = version(current);
         Idempotency.prepare(() -> drafts.save(current, merge.data(), version));
         model.addAttribute(VERSION, version);
-        model.addAttribute("conflict", browser.conflict(merge, pageLayout.initiative(), LocaleContextHolder.getLocale()));
+        model.addAttribute(
+                "conflict", browser.conflict(merge, pageLayout.initiative(), LocaleContextHolder.getLocale()));
         return show(pageLayout, current, merge.data(), drafts.find(current), List.of(), model);
     }
 
     private String again(PageLayout pageLayout) {
         String query = opened();
-        return "redirect:" + pageLayout.path() + (query.isEmpty() || pageLayout.path().contains("?") ? "" : "?" + query);
+        return "redirect:" + pageLayout.path()
+                + (query.isEmpty() || pageLayout.path().contains("?") ? "" : "?" + query);
     }
 
     private String opened() {
@@ -342,7 +353,11 @@ public class StartFormPage {
     }
 
     private String edited(
-            PageLayout pageLayout, PreparedForm preparedForm, MultiValueMap<String, String> typed, List<FieldError> errors, Model model) {
+            PageLayout pageLayout,
+            PreparedForm preparedForm,
+            MultiValueMap<String, String> typed,
+            List<FieldError> errors,
+            Model model) {
         ObjectNode data = HtmlFormDecoder.edit(preparedForm.schema(), typed, preparedForm.initial());
         ObjectNode shown = FormDataValidator.overlay(preparedForm.schema(), data, preparedForm.initial());
         return show(pageLayout, preparedForm, shown, drafts.find(preparedForm), errors, model);
@@ -369,7 +384,8 @@ public class StartFormPage {
         model.addAttribute("opened", opened());
         model.addAttribute("kept", kept.map(StartDrafts.Draft::savedAt).orElse(null));
         model.addAttribute(
-                "form", browser.view(preparedForm, data, errors, pageLayout.initiative(), LocaleContextHolder.getLocale()));
+                "form",
+                browser.view(preparedForm, data, errors, pageLayout.initiative(), LocaleContextHolder.getLocale()));
         return PAGE;
     }
 }

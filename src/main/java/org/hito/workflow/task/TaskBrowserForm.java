@@ -12,13 +12,13 @@ import org.hito.command.EditConflict;
 import org.hito.document.Documents;
 import org.hito.form.FieldError;
 import org.hito.form.FieldType;
-import org.hito.form.HtmlFormDecoder;
 import org.hito.form.FormDocument;
 import org.hito.form.FormField;
 import org.hito.form.FormSchema;
 import org.hito.form.FormValue;
 import org.hito.form.FormValues;
 import org.hito.form.FormView;
+import org.hito.form.HtmlFormDecoder;
 import org.hito.initiative.document.UploadDocument;
 import org.hito.platform.idempotency.Idempotency;
 import org.hito.workflow.task.TaskForms.PreparedForm;
@@ -64,7 +64,8 @@ public class TaskBrowserForm {
         if (initiative != null) {
             files.forEach((field, sent) -> sent.stream()
                     .filter(file -> !file.isEmpty() && !field.startsWith(FormGrids.FILE))
-                    .forEach(file -> all.add(field, Idempotency.preparing(() -> store(preparedForm, initiative, file)))));
+                    .forEach(file ->
+                            all.add(field, Idempotency.preparing(() -> store(preparedForm, initiative, file)))));
             grids.importRows(preparedForm.schema(), all, files);
         }
         return all;
@@ -75,7 +76,11 @@ public class TaskBrowserForm {
     }
 
     public FormView view(
-            PreparedForm preparedForm, ObjectNode data, List<FieldError> errors, @Nullable UUID initiative, Locale locale) {
+            PreparedForm preparedForm,
+            ObjectNode data,
+            List<FieldError> errors,
+            @Nullable UUID initiative,
+            Locale locale) {
         return FormView.of(preparedForm.schema(), data, errors, id -> document(initiative, id), messages, locale)
                 .withPrefillSources(earlierAnswers(preparedForm, initiative))
                 .withGrids(initiative == null ? Map.of() : grids.views(preparedForm.schema(), data, initiative));
@@ -105,13 +110,15 @@ public class TaskBrowserForm {
     /** Returns the answers from earlier forms, with their documents. */
     private Map<String, FormView.PrefilledAnswer> earlierAnswers(PreparedForm preparedForm, @Nullable UUID initiative) {
         Map<String, FormView.PrefilledAnswer> told = new HashMap<>(preparedForm.known());
-        told.replaceAll((path, prefilledAnswer) -> preparedForm.schema()
+        told.replaceAll((path, prefilledAnswer) -> preparedForm
+                .schema()
                 .field(path)
                 .filter(it -> it.type() == FieldType.FILES)
                 .map(it -> new FormView.PrefilledAnswer(
                         prefilledAnswer.answer(),
                         prefilledAnswer.source(),
-                        prefilledAnswer.answer()
+                        prefilledAnswer
+                                .answer()
                                 .valueStream()
                                 .flatMap(id -> document(initiative, id.asString("")).stream())
                                 .toList()))
@@ -133,6 +140,8 @@ public class TaskBrowserForm {
 
     private String store(PreparedForm preparedForm, UUID initiative, MultipartFile file) {
         String name = Optional.ofNullable(file.getOriginalFilename()).orElse("");
-        return upload.stream(initiative, name, file, preparedForm.reference()).id().toString();
+        return upload.stream(initiative, name, file, preparedForm.reference())
+                .id()
+                .toString();
     }
 }

@@ -104,7 +104,8 @@ public class TaskForms {
 
         /** Returns a copy that starts with these answers instead of the draft. */
         public PreparedForm withAnswers(ObjectNode answers) {
-            return new PreparedForm(form, schema, initial, FormDataValidator.overlay(schema, answers, initial), topic, known);
+            return new PreparedForm(
+                    form, schema, initial, FormDataValidator.overlay(schema, answers, initial), topic, known);
         }
 
         /** Returns a copy for a previously chosen record, starting with the known answers. */
@@ -143,7 +144,8 @@ public class TaskForms {
         }
 
         ObjectNode readable(ObjectNode typed) {
-            return FormDataValidator.check(schema, typed, initial, FormDataValidator.Mode.DRAFT).data();
+            return FormDataValidator.check(schema, typed, initial, FormDataValidator.Mode.DRAFT)
+                    .data();
         }
     }
 
@@ -243,7 +245,9 @@ public class TaskForms {
     /** Returns answers from earlier forms, unless this form was submitted before and the user has already seen them. */
     private Known known(LoadedTask task, FormSchema schema, UnaryOperator<String> title) {
         UUID initiative = task.row().initiative();
-        return task.entered() != null || initiative == null ? NOTHING : earlierAnswerFinder.of(schema, initiative, title);
+        return task.entered() != null || initiative == null
+                ? NOTHING
+                : earlierAnswerFinder.of(schema, initiative, title);
     }
 
     /** Validates and returns the complete answers. Throws with all errors. */
@@ -263,9 +267,9 @@ public class TaskForms {
 
     /** Rejects a correction that would undo something that has happened since the earlier answers. */
     public void mustBeCorrectable(TaskRow row, PreparedForm preparedForm, ObjectNode before, ObjectNode after) {
-        handler(row.form())
-                .ifPresent(it -> correction(it, row.facts(), FormDataValidator.carriedOver(preparedForm.schema(), before), after)
-                        .require());
+        handler(row.form()).ifPresent(it -> correction(
+                        it, row.facts(), FormDataValidator.carriedOver(preparedForm.schema(), before), after)
+                .require());
     }
 
     private <F> Permission correction(FormHandler<F> handler, TaskFacts task, ObjectNode before, ObjectNode after) {
@@ -273,7 +277,8 @@ public class TaskForms {
                 task, submission.read(before, handler.type()), submission.read(after, handler.type()));
     }
 
-    private <F> Map<String, Object> handle(FormHandler<F> handler, TaskFacts task, PreparedForm preparedForm, ObjectNode data) {
+    private <F> Map<String, Object> handle(
+            FormHandler<F> handler, TaskFacts task, PreparedForm preparedForm, ObjectNode data) {
         F form = submission.read(data, handler.type());
         submission.rejectIfInvalid(preparedForm.schema(), handler.check(task, form));
         return handler.submitted(task, form);

@@ -61,7 +61,8 @@ final class TaskListSql {
      * @param scope claimed tasks, unclaimed tasks, or both
      * @param goesOn only the tasks after {@code :afterDue} and {@code :afterId}
      */
-    static String sql(Audience.PersonKeys personKeys, boolean ofInitiative, MyTasks.Scope scope, boolean goesOn, int rows) {
+    static String sql(
+            Audience.PersonKeys personKeys, boolean ofInitiative, MyTasks.Scope scope, boolean goesOn, int rows) {
         return atMost(rows, sql(personKeys, ofInitiative, scope, goesOn));
     }
 
@@ -73,7 +74,8 @@ final class TaskListSql {
         return sql.replace(":rows", String.valueOf(rows)).replace(":person", "(SELECT :person)");
     }
 
-    private static String sql(Audience.PersonKeys personKeys, boolean ofInitiative, MyTasks.Scope scope, boolean goesOn) {
+    private static String sql(
+            Audience.PersonKeys personKeys, boolean ofInitiative, MyTasks.Scope scope, boolean goesOn) {
         String which =
                 switch (scope) {
                     case MINE -> MINE;

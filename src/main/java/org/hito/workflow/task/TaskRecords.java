@@ -4,8 +4,8 @@ import static org.hito.audit.record.ReadRule.FORM;
 import static org.hito.audit.record.ReadRule.READERS;
 
 import java.util.List;
-import org.hito.audit.AuditStream;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditStream;
 import org.hito.audit.record.PageFiles;
 import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.RecordDeclaration;

@@ -169,8 +169,8 @@ class TaskTable {
             @Nullable Instant afterDue,
             @Nullable String afterId,
             int rows) {
-        var query =
-                personKeys.bind(jdbc.sql(TaskListSql.sql(personKeys, initiative != null, scope, afterId != null, rows)));
+        var query = personKeys.bind(
+                jdbc.sql(TaskListSql.sql(personKeys, initiative != null, scope, afterId != null, rows)));
         query = initiative == null ? query : query.param("initiative", initiative);
         query = afterId == null || afterDue == null
                 ? query
@@ -181,7 +181,8 @@ class TaskTable {
     /** @param days the starts of consecutive days, and the end of the last */
     List<TaskRow> ofDays(Audience.PersonKeys personKeys, List<Instant> days, Set<String> without, int rows) {
         String[] bounds = days.stream().map(Instant::toString).toArray(String[]::new);
-        return personKeys.bind(jdbc.sql(TaskListSql.ofDays(personKeys)))
+        return personKeys
+                .bind(jdbc.sql(TaskListSql.ofDays(personKeys)))
                 .param("first", bounds[0])
                 .param("last", bounds[bounds.length - 1])
                 .param("begins", Arrays.copyOf(bounds, bounds.length - 1))
@@ -274,8 +275,9 @@ class TaskTable {
 
     /** Returns those of the tasks whose audience matches these keys. */
     Set<String> forAny(Collection<String> tasks, Audience.PersonKeys personKeys) {
-        return personKeys.bind(jdbc.sql(
-                        "SELECT DISTINCT task FROM inbox_audience WHERE task = ANY (:tasks) AND " + personKeys.to("key")))
+        return personKeys
+                .bind(jdbc.sql("SELECT DISTINCT task FROM inbox_audience WHERE task = ANY (:tasks) AND "
+                        + personKeys.to("key")))
                 .param("tasks", tasks.toArray(String[]::new))
                 .query(String.class)
                 .set();

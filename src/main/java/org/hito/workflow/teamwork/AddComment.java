@@ -85,8 +85,8 @@ public class AddComment implements InputCommand<CommentSubject, AddComment.TeamC
                 .filter(it -> chosen.contains(it.username()) || named.contains(it))
                 .map(Colleague::id)
                 .toList();
-        TeamComment comment =
-                table.add(subject, text, mentioned, List.copyOf(evidence.keySet()), currentUser.person(), clock.instant());
+        TeamComment comment = table.add(
+                subject, text, mentioned, List.copyOf(evidence.keySet()), currentUser.person(), clock.instant());
         auditLog.record(TeamworkRecords.COMMENTS
                 .entry(TeamworkRecords.COMMENTED, comment)
                 .evidence(evidence));

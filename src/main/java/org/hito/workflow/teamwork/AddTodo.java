@@ -32,7 +32,12 @@ public class AddTodo implements FormCommand<Initiative, Todo> {
     private final CommunityCalendar calendar;
     private final TodoWriter writer;
 
-    AddTodo(Todos todos, Colleagues colleagues, CurrentUser currentUser, CommunityCalendar calendar, TodoWriter writer) {
+    AddTodo(
+            Todos todos,
+            Colleagues colleagues,
+            CurrentUser currentUser,
+            CommunityCalendar calendar,
+            TodoWriter writer) {
         this.todos = todos;
         this.colleagues = colleagues;
         this.currentUser = currentUser;

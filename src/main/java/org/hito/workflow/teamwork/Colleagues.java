@@ -101,7 +101,9 @@ public class Colleagues {
             return;
         }
         inAppNotifications.put(
-                recipients.stream().map(it -> InAppNotifications.key("person", it)).toList(),
+                recipients.stream()
+                        .map(it -> InAppNotifications.key("person", it))
+                        .toList(),
                 event,
                 Map.of(
                         "sender",

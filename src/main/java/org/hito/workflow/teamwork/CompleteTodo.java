@@ -25,7 +25,13 @@ public class CompleteTodo implements ButtonCommand<Todo, Todo> {
     private final AuditLog auditLog;
     private final TodoWriter writer;
 
-    CompleteTodo(Todos todos, TodoTable table, Colleagues colleagues, InAppNotifications inAppNotifications, AuditLog auditLog, TodoWriter writer) {
+    CompleteTodo(
+            Todos todos,
+            TodoTable table,
+            Colleagues colleagues,
+            InAppNotifications inAppNotifications,
+            AuditLog auditLog,
+            TodoWriter writer) {
         this.todos = todos;
         this.table = table;
         this.colleagues = colleagues;

@@ -2,8 +2,8 @@ package org.hito.workflow.teamwork;
 
 import java.util.Objects;
 import java.util.Set;
-import org.hito.audit.ChangeLog;
 import org.hito.audit.AuditLog;
+import org.hito.audit.ChangeLog;
 import org.hito.command.CommandRoute;
 import org.hito.command.Edit;
 import org.hito.platform.Permission;
@@ -32,7 +32,12 @@ class EditTodo implements FormCommand<Todo, Todo>, Edit<Todo> {
     private final InAppNotifications inAppNotifications;
     private final AuditLog auditLog;
 
-    EditTodo(Todos todos, TodoTable table, Colleagues colleagues, InAppNotifications inAppNotifications, AuditLog auditLog) {
+    EditTodo(
+            Todos todos,
+            TodoTable table,
+            Colleagues colleagues,
+            InAppNotifications inAppNotifications,
+            AuditLog auditLog) {
         this.todos = todos;
         this.table = table;
         this.colleagues = colleagues;

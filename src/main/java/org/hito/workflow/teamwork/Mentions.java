@@ -35,6 +35,7 @@ final class Mentions {
 
     private static Map<String, List<Colleague>> groupBy(List<Colleague> team, Function<Colleague, String> name) {
         return team.stream()
-                .collect(Collectors.groupingBy(name.andThen(SearchPatterns::plainFullText), HashMap::new, Collectors.toList()));
+                .collect(Collectors.groupingBy(
+                        name.andThen(SearchPatterns::plainFullText), HashMap::new, Collectors.toList()));
     }
 }

@@ -24,7 +24,12 @@ public class ReopenTodo implements ButtonCommand<Todo, Todo> {
     private final InAppNotifications inAppNotifications;
     private final AuditLog auditLog;
 
-    ReopenTodo(Todos todos, TodoTable table, Colleagues colleagues, InAppNotifications inAppNotifications, AuditLog auditLog) {
+    ReopenTodo(
+            Todos todos,
+            TodoTable table,
+            Colleagues colleagues,
+            InAppNotifications inAppNotifications,
+            AuditLog auditLog) {
         this.todos = todos;
         this.table = table;
         this.colleagues = colleagues;

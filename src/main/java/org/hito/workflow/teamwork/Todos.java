@@ -32,7 +32,13 @@ public class Todos implements SubjectLoader<Todo> {
     private final CurrentUser currentUser;
     private final AsOfReader asOfReader;
 
-    Todos(TodoTable table, Colleagues colleagues, RecordAccess access, Team team, CurrentUser currentUser, AsOfReader asOfReader) {
+    Todos(
+            TodoTable table,
+            Colleagues colleagues,
+            RecordAccess access,
+            Team team,
+            CurrentUser currentUser,
+            AsOfReader asOfReader) {
         this.table = table;
         this.colleagues = colleagues;
         this.access = access;

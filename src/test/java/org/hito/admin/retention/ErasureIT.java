@@ -17,11 +17,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.assurance.proof.UnpackedProof;
+import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditLogVerifier;
 import org.hito.audit.AuditStream;
 import org.hito.audit.RecordCheck;
-import org.hito.audit.AuditLog;
-import org.hito.audit.AuditEntry;
-import org.hito.audit.AuditLogVerifier;
 import org.hito.council.round.CouncilScene;
 import org.hito.council.session.SessionClient;
 import org.hito.creation.phase.CreationScene;
@@ -143,7 +143,8 @@ class ErasureIT {
         community.as(
                 admin,
                 () -> community.inTransaction(() -> {
-                    auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "audit.read").with("path", "/people?q=" + username));
+                    auditLog.record(
+                            AuditEntry.of(AuditStream.SYSTEM, "audit.read").with("path", "/people?q=" + username));
                     return username;
                 }));
 

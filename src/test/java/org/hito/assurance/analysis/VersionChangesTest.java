@@ -18,7 +18,9 @@ class VersionChangesTest {
                 List.of(START, part("ask", "start"), part("answer", "ask")),
                 List.of(START, part("ask", "start"), part("check", "ask"), part("answer", "check")));
 
-        assertThat(changes).extracting(VersionChange::kind, VersionChange::element).containsExactly(row(Kind.ADDED, "check"));
+        assertThat(changes)
+                .extracting(VersionChange::kind, VersionChange::element)
+                .containsExactly(row(Kind.ADDED, "check"));
     }
 
     @Test
@@ -27,7 +29,9 @@ class VersionChangesTest {
                 List.of(START, part("ask", "start"), part("check", "ask"), part("answer", "check")),
                 List.of(START, part("ask", "start"), part("answer", "ask")));
 
-        assertThat(changes).extracting(VersionChange::kind, VersionChange::element).containsExactly(row(Kind.REMOVED, "check"));
+        assertThat(changes)
+                .extracting(VersionChange::kind, VersionChange::element)
+                .containsExactly(row(Kind.REMOVED, "check"));
     }
 
     @Test

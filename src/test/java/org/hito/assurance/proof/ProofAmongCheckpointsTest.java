@@ -11,8 +11,8 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.hito.assurance.proof.UnpackedProof.Verdict;
-import org.hito.audit.SecondInstance;
 import org.hito.audit.Checkpoints;
+import org.hito.audit.SecondInstance;
 import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
@@ -89,7 +89,9 @@ class ProofAmongCheckpointsTest {
 
     private UnpackedProof fits(UUID person, UUID round) throws Exception {
         ByteArrayOutputStream zip = new ByteArrayOutputStream();
-        currentUser.as(ActingUser.person(person), () -> proofs.ofDecision(round)).writeTo(zip, percent -> {});
+        currentUser
+                .as(ActingUser.person(person), () -> proofs.ofDecision(round))
+                .writeTo(zip, percent -> {});
         UnpackedProof unpacked = UnpackedProof.of(zip.toByteArray(), folder.resolve("decision"));
         Verdict verdict = unpacked.verify();
         assertThat(verdict.says()).contains("Everything fits");

@@ -182,7 +182,8 @@ class WholeProofIT {
                 WHERE b.withdrawn_at IS NULL ORDER BY b.round LIMIT 1
                 """);
         UUID auditor = people.findByUsername("auditor").orElseThrow().id();
-        UnpackedProof proof = fits(currentUser.as(ActingUser.person(auditor), () -> proofs.ofDecision((UUID) voted.get("round"))));
+        UnpackedProof proof =
+                fits(currentUser.as(ActingUser.person(auditor), () -> proofs.ofDecision((UUID) voted.get("round"))));
         assertThat(proof.text("index.html")).contains("Votó " + voted.get("name") + ", suplente");
         assertThat(proof.text("index.en.html")).contains("Cast by " + voted.get("name") + ", substitute");
     }
@@ -216,7 +217,8 @@ class WholeProofIT {
                 WHERE status = 'MET' AND shown IS NOT NULL ORDER BY length(evidence) DESC, id LIMIT 1
                 """);
         UUID auditor = people.findByUsername("auditor").orElseThrow().id();
-        UnpackedProof proof = fits(currentUser.as(ActingUser.person(auditor), () -> proofs.ofDecision((UUID) met.get("round"))));
+        UnpackedProof proof =
+                fits(currentUser.as(ActingUser.person(auditor), () -> proofs.ofDecision((UUID) met.get("round"))));
         assertThat(proof.text("index.html"))
                 .contains(
                         "Condiciones",
@@ -289,8 +291,8 @@ class WholeProofIT {
             if (!kinds.add(decision.get("kind")) && !Depth.isThorough()) {
                 continue;
             }
-            UnpackedProof proof =
-                    fits(currentUser.as(ActingUser.person(auditor), () -> proofs.ofDecision((UUID) decision.get("id"))));
+            UnpackedProof proof = fits(
+                    currentUser.as(ActingUser.person(auditor), () -> proofs.ofDecision((UUID) decision.get("id"))));
             String files = proof.text("files.txt");
             for (String paper : JsonPath.<List<String>>read(String.valueOf(decision.get("papers")), "$[*].sha256")) {
                 assertThat(files).as("paper of " + decision).contains(paper);

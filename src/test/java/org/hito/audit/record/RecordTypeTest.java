@@ -9,9 +9,9 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditStream;
 import org.hito.audit.HistoryEntry;
-import org.hito.audit.AuditEntry;
 import org.hito.platform.ActingUser;
 import org.junit.jupiter.api.Test;
 

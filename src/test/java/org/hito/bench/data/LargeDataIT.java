@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.sql.Connection;
-import org.hito.audit.Checkpoints;
-import org.hito.audit.RecordCheck;
 import org.hito.audit.AuditLogVerifier;
 import org.hito.audit.AuditLogVerifier.Verdict;
+import org.hito.audit.Checkpoints;
+import org.hito.audit.RecordCheck;
 import org.hito.testing.DemoTest;
 import org.hito.testing.Depth;
 import org.hito.testing.TestPostgres;

@@ -113,7 +113,8 @@ class PackContentTest {
                 List<Printed> printed = new ArrayList<>();
                 for (PdfPart part : chapters.print(session, point, files)) {
                     try (PDDocument document = PackFiles.open(part.file())) {
-                        printed.add(new Printed(part.pages(), MinutesPdfText.flat(new PDFTextStripper().getText(document))));
+                        printed.add(new Printed(
+                                part.pages(), MinutesPdfText.flat(new PDFTextStripper().getText(document))));
                     }
                 }
                 return printed;

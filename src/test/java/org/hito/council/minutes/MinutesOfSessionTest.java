@@ -26,8 +26,8 @@ import org.hito.council.session.CloseSession;
 import org.hito.council.session.ConveneSession;
 import org.hito.council.session.CountPoint;
 import org.hito.council.session.OpenPoint;
-import org.hito.council.session.SessionTextRequest;
 import org.hito.council.session.SessionMode;
+import org.hito.council.session.SessionTextRequest;
 import org.hito.council.session.TakeAttendance;
 import org.hito.platform.MovableClock;
 import org.hito.testing.Community;
@@ -141,7 +141,8 @@ class MinutesOfSessionTest {
         there(Map.of(1, AttendanceMode.ABSENT, 3, AttendanceMode.ABSENT, 5, AttendanceMode.ABSENT));
         point(3);
         clock.advance(Duration.ofMinutes(5));
-        community.run(council.secretary(), () -> runner.run(CloseSession.class, Target.of(session), SessionTextRequest.NONE));
+        community.run(
+                council.secretary(), () -> runner.run(CloseSession.class, Target.of(session), SessionTextRequest.NONE));
 
         UUID id = scene.ofSession(session);
         byte[] draft = paper.of(as(council.chair(), id), "es");
@@ -150,15 +151,20 @@ class MinutesOfSessionTest {
         community.run(
                 council.chair(),
                 () -> runner.run(
-                        SignMinutes.class, Target.of(id), new MinutesSignatureRequest(MinutesScene.PASSWORD, "Así fue.", null)));
+                        SignMinutes.class,
+                        Target.of(id),
+                        new MinutesSignatureRequest(MinutesScene.PASSWORD, "Así fue.", null)));
         community.run(
                 council.secretary(),
                 () -> runner.run(
-                        SignMinutes.class, Target.of(id), new MinutesSignatureRequest(MinutesScene.PASSWORD, "Doy fe.", null)));
+                        SignMinutes.class,
+                        Target.of(id),
+                        new MinutesSignatureRequest(MinutesScene.PASSWORD, "Doy fe.", null)));
 
         Minutes minutes = as(council.chair(), id);
         byte[] pdf = paper.of(minutes, "es");
-        String read = MinutesPdfText.text(pdf) + MinutesPdfText.text(paper.annex(minutes, "es").content());
+        String read = MinutesPdfText.text(pdf)
+                + MinutesPdfText.text(paper.annex(minutes, "es").content());
         assertThat(minutes.spanish().words()).isNotEmpty().allSatisfy(word -> assertThat(MinutesPdfText.tight(read))
                 .contains(MinutesPdfText.tight(word)));
         assertThat(minutes.status()).isEqualTo(MinutesStatus.SIGNED);

@@ -72,7 +72,8 @@ class MinutesTest {
         Minutes minutes = told(council);
 
         byte[] pdf = paper.of(minutes, "es");
-        String read = MinutesPdfText.text(pdf) + MinutesPdfText.text(paper.annex(minutes, "es").content());
+        String read = MinutesPdfText.text(pdf)
+                + MinutesPdfText.text(paper.annex(minutes, "es").content());
 
         assertThat(minutes.spanish().words()).isNotEmpty().allSatisfy(word -> assertThat(MinutesPdfText.tight(read))
                 .contains(MinutesPdfText.tight(word)));
@@ -155,12 +156,16 @@ class MinutesTest {
         community.run(
                 council.secretary(),
                 () -> runner.run(
-                        SignMinutes.class, Target.of(id), new MinutesSignatureRequest(MinutesScene.PASSWORD, STATEMENT, null)));
+                        SignMinutes.class,
+                        Target.of(id),
+                        new MinutesSignatureRequest(MinutesScene.PASSWORD, STATEMENT, null)));
         assertThat(as(council.chair(), id).status()).isEqualTo(MinutesStatus.APPROVED);
         community.run(
                 council.chair(),
                 () -> runner.run(
-                        SignMinutes.class, Target.of(id), new MinutesSignatureRequest(MinutesScene.PASSWORD, STATEMENT, null)));
+                        SignMinutes.class,
+                        Target.of(id),
+                        new MinutesSignatureRequest(MinutesScene.PASSWORD, STATEMENT, null)));
 
         Minutes signed = as(council.chair(), id);
         assertThat(signed.status()).isEqualTo(MinutesStatus.SIGNED);
@@ -255,7 +260,9 @@ class MinutesTest {
         community.run(
                 council.chair(),
                 () -> runner.run(
-                        SignMinutes.class, Target.of(id), new MinutesSignatureRequest(MinutesScene.PASSWORD, STATEMENT, null)));
+                        SignMinutes.class,
+                        Target.of(id),
+                        new MinutesSignatureRequest(MinutesScene.PASSWORD, STATEMENT, null)));
         assertThatThrownBy(() -> community.run(
                         council.chair(),
                         () -> runner.run(
@@ -273,7 +280,9 @@ class MinutesTest {
         assertThatThrownBy(() -> community.run(
                         council.chair(),
                         () -> runner.run(
-                                SignMinutes.class, Target.of(id), new MinutesSignatureRequest("guess", STATEMENT, null))))
+                                SignMinutes.class,
+                                Target.of(id),
+                                new MinutesSignatureRequest("guess", STATEMENT, null))))
                 .isInstanceOf(InvalidAccountData.class);
         assertThat(as(council.chair(), id).signatures()).isEmpty();
         assertThat(events(council)).endsWith("council.minutes-signature-refused");
@@ -281,7 +290,9 @@ class MinutesTest {
             assertThatThrownBy(() -> community.run(
                             council.chair(),
                             () -> runner.run(
-                                    SignMinutes.class, Target.of(id), new MinutesSignatureRequest("guess", STATEMENT, null))))
+                                    SignMinutes.class,
+                                    Target.of(id),
+                                    new MinutesSignatureRequest("guess", STATEMENT, null))))
                     .isInstanceOf(InvalidAccountData.class);
         }
         assertThatThrownBy(() -> community.run(
@@ -416,11 +427,15 @@ class MinutesTest {
         community.run(
                 council.chair(),
                 () -> runner.run(
-                        SignMinutes.class, Target.of(id), new MinutesSignatureRequest(MinutesScene.PASSWORD, STATEMENT, null)));
+                        SignMinutes.class,
+                        Target.of(id),
+                        new MinutesSignatureRequest(MinutesScene.PASSWORD, STATEMENT, null)));
         community.run(
                 council.secretary(),
                 () -> runner.run(
-                        SignMinutes.class, Target.of(id), new MinutesSignatureRequest(MinutesScene.PASSWORD, STATEMENT, null)));
+                        SignMinutes.class,
+                        Target.of(id),
+                        new MinutesSignatureRequest(MinutesScene.PASSWORD, STATEMENT, null)));
     }
 
     /** The first of the annex that is called so. */

@@ -183,7 +183,8 @@ class SeatChangeDuringVoteTest {
 
     @ParameterizedTest
     @EnumSource(names = {"ADMINISTRATOR", "AUDITOR"})
-    void a_seat_must_be_vacated_before_its_holder_gets_a_non_voting_role(Role role, @Autowired AccountProvisioning rules) {
+    void a_seat_must_be_vacated_before_its_holder_gets_a_non_voting_role(
+            Role role, @Autowired AccountProvisioning rules) {
         UUID member = council.members().get(1);
         UUID substitute = scene.person("substitute", "PROFESSIONAL");
         scene.run(

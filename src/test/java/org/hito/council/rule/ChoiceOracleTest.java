@@ -65,8 +65,8 @@ class ChoiceOracleTest {
 
                     assertThat(new TreeSet<>(result.chosen()))
                             .as("%s of %d by %s, %s, %s", cast, places, by, tieBreak, majority)
-                            .isEqualTo(
-                                    chosen(cast, options, places, by == WinningRule.MAJORITY ? majority : "", tieBreak, base));
+                            .isEqualTo(chosen(
+                                    cast, options, places, by == WinningRule.MAJORITY ? majority : "", tieBreak, base));
                     assertThat(result.chosen()).hasSizeLessThanOrEqualTo(places).noneMatch(result.tied()::contains);
                     compared++;
                 }

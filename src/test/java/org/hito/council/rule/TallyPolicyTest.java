@@ -180,7 +180,8 @@ class TallyPolicyTest {
                 WaivedBy.BODY);
         List<SeatVoteState> roll = roll(List.of(APPROVE, APPROVE, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT));
         assertThat(policy.tally(rule, roll).outcome()).isNull();
-        assertThat(policy.tally(rule, new VoteCall(false, true), roll).outcome()).isEqualTo(Outcome.APPROVED);
+        assertThat(policy.tally(rule, new VoteCall(false, true), roll).outcome())
+                .isEqualTo(Outcome.APPROVED);
     }
 
     private static List<RuleMessage> concat(List<RuleMessage> a, List<RuleMessage> b, List<RuleMessage> c) {

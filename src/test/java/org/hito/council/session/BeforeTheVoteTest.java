@@ -19,8 +19,8 @@ import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
 import org.hito.testing.SendsTwice;
-import org.hito.workflow.task.PendingActionCollector;
 import org.hito.workflow.task.InAppNotifications;
+import org.hito.workflow.task.PendingActionCollector;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -190,9 +190,9 @@ class BeforeTheVoteTest {
     }
 
     private List<String> noticesOf(UUID person) {
-        return scene.as(
-                person,
-                () -> inAppNotifications.mine(20).stream().map(InAppNotifications.InAppNotification::event).toList());
+        return scene.as(person, () -> inAppNotifications.mine(20).stream()
+                .map(InAppNotifications.InAppNotification::event)
+                .toList());
     }
 
     private static String phoned(Before council, int seat, String vote) {

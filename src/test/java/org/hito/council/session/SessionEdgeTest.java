@@ -252,16 +252,20 @@ class SessionEdgeTest {
         List<Throwable> opening = race(List.of(
                 () -> scene.run(
                         secretary,
-                        () -> runner.run(OpenPoint.class, Target.of(session).with("number", 1), SessionTextRequest.NONE)),
+                        () -> runner.run(
+                                OpenPoint.class, Target.of(session).with("number", 1), SessionTextRequest.NONE)),
                 () -> scene.run(
                         council.chair(),
-                        () -> runner.run(OpenPoint.class, Target.of(session).with("number", 2), SessionTextRequest.NONE))));
+                        () -> runner.run(
+                                OpenPoint.class, Target.of(session).with("number", 2), SessionTextRequest.NONE))));
         assertThat(opening).singleElement().isInstanceOf(StateConflict.class);
         List<Throwable> closing = race(List.of(
                 () -> scene.run(
-                        council.chair(), () -> runner.run(CloseSession.class, Target.of(session), SessionTextRequest.NONE)),
+                        council.chair(),
+                        () -> runner.run(CloseSession.class, Target.of(session), SessionTextRequest.NONE)),
                 () -> scene.run(
-                        council.chair(), () -> runner.run(CloseSession.class, Target.of(session), SessionTextRequest.NONE))));
+                        council.chair(),
+                        () -> runner.run(CloseSession.class, Target.of(session), SessionTextRequest.NONE))));
         assertThat(closing).singleElement().isInstanceOf(StateConflict.class);
         assertThat(client.auditLogOf(council.body())).containsOnlyOnce("council.session-closed");
     }
@@ -276,9 +280,11 @@ class SessionEdgeTest {
         List<Throwable> refused = race(List.of(
                 () -> scene.run(
                         secretary,
-                        () -> runner.run(OpenPoint.class, Target.of(session).with("number", 2), SessionTextRequest.NONE)),
+                        () -> runner.run(
+                                OpenPoint.class, Target.of(session).with("number", 2), SessionTextRequest.NONE)),
                 () -> scene.run(
-                        council.chair(), () -> runner.run(CloseSession.class, Target.of(session), SessionTextRequest.NONE))));
+                        council.chair(),
+                        () -> runner.run(CloseSession.class, Target.of(session), SessionTextRequest.NONE))));
 
         assertThat(refused).hasSizeLessThan(2).hasOnlyElementsOfType(StateConflict.class);
         String closed = client.ok(secretary, get(path), null);
@@ -295,14 +301,16 @@ class SessionEdgeTest {
         String path = begun(council, secretary, "Sede de la feria");
         UUID session = client.id(path);
         scene.run(
-                secretary, () -> runner.run(OpenPoint.class, Target.of(session).with("number", 1), SessionTextRequest.NONE));
+                secretary,
+                () -> runner.run(OpenPoint.class, Target.of(session).with("number", 1), SessionTextRequest.NONE));
         UUID round = scene.last(council).id();
         scene.run(council.chair(), () -> scene.cast(round, Vote.APPROVE));
 
         List<Throwable> refused = race(List.of(
                 () -> scene.run(council.members().get(1), () -> scene.cast(round, Vote.APPROVE)),
                 () -> scene.run(
-                        council.chair(), () -> runner.run(CloseSession.class, Target.of(session), SessionTextRequest.NONE))));
+                        council.chair(),
+                        () -> runner.run(CloseSession.class, Target.of(session), SessionTextRequest.NONE))));
 
         assertThat(refused).hasSizeLessThan(2).hasOnlyElementsOfType(StateConflict.class);
         boolean counted = scene.rounds(council).stream()
@@ -326,8 +334,10 @@ class SessionEdgeTest {
 
         List<Throwable> refused = race(List.of(
                 () -> scene.run(
-                        council.chair(), () -> runner.run(CloseSession.class, Target.of(first), SessionTextRequest.NONE)),
-                () -> scene.run(secretary, () -> runner.run(CloseSession.class, Target.of(second), SessionTextRequest.NONE))));
+                        council.chair(),
+                        () -> runner.run(CloseSession.class, Target.of(first), SessionTextRequest.NONE)),
+                () -> scene.run(
+                        secretary, () -> runner.run(CloseSession.class, Target.of(second), SessionTextRequest.NONE))));
 
         assertThat(refused).isEmpty();
         assertThat(numbers(council)).containsExactly(1, 2);

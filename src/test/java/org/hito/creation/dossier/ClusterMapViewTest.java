@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
 import java.util.List;
+import org.hito.creation.dossier.ClusterMapView.View;
 import org.hito.creation.dossier.DossierView.Picture;
 import org.hito.creation.dossier.DossierView.Section;
-import org.hito.creation.dossier.ClusterMapView.View;
 import org.hito.initiative.Phase;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

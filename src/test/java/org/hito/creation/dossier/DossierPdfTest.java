@@ -57,7 +57,8 @@ class DossierPdfTest {
                 .contains("Comprobación Huella verificada", "Viabilidad del entorno");
         assertThat(MinutesPdfText.tight(words)).contains(hash(stage, Phase.MOBILISATION));
         assertThat(print(200, stage.director(), path + ".pdf", "es")).isEqualTo(paper);
-        assertThat(MinutesPdfText.text(print(200, chair, path + ".pdf", "en"))).contains("Dossier", "Fingerprint verified");
+        assertThat(MinutesPdfText.text(print(200, chair, path + ".pdf", "en")))
+                .contains("Dossier", "Fingerprint verified");
         print(404, chair, path + ".pdf?phase=MOBILISATION&round=2", "es");
         print(404, chair, path + ".pdf?phase=STRATEGY", "es");
         print(400, chair, path + ".pdf?phase=SOMETHING", "es");

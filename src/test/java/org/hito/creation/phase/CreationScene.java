@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.hito.audit.AuditStream;
-import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.BodyKind;
 import org.hito.council.body.Position;
@@ -94,7 +94,8 @@ public class CreationScene {
         person("professional", "PROFESSIONAL");
         person("secretary", "SECRETARY");
         UUID initiative = as(director, () -> {
-            TaskForms.PreparedForm preparedForm = inTransaction(() -> commands.form(RegisterInitiativeCommand.class, null));
+            TaskForms.PreparedForm preparedForm =
+                    inTransaction(() -> commands.form(RegisterInitiativeCommand.class, null));
             ObjectNode data = new SchemaClient("").answer(preparedForm.schema(), preparedForm.initial());
             data.put("name", "Iniciativa " + UUID.randomUUID());
             return commands.submit(RegisterInitiativeCommand.class, (UUID) null, data)

@@ -35,8 +35,8 @@ import org.hito.testing.HitoTest;
 import org.hito.workflow.engine.Models;
 import org.hito.workflow.engine.Processes;
 import org.hito.workflow.engine.Processes.ProcessNode;
-import org.hito.workflow.task.MyTasks;
 import org.hito.workflow.task.InAppNotifications;
+import org.hito.workflow.task.MyTasks;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.dao.DataAccessException;
@@ -255,12 +255,16 @@ class InitiativeLifeTest {
         assertThatThrownBy(() -> act(
                         stage,
                         () -> commands.run(
-                                HoldInitiative.class, Target.of(stage.initiative()), ReasonAndDateRequest.of("Otra vez", null))))
+                                HoldInitiative.class,
+                                Target.of(stage.initiative()),
+                                ReasonAndDateRequest.of("Otra vez", null))))
                 .isInstanceOf(StateConflict.class);
         act(
                 stage,
                 () -> commands.run(
-                        ResumeInitiative.class, Target.of(stage.initiative()), ReasonAndDateRequest.of("El socio decidió", null)));
+                        ResumeInitiative.class,
+                        Target.of(stage.initiative()),
+                        ReasonAndDateRequest.of("El socio decidió", null)));
         assertThat(scene.initiative(stage).status()).isEqualTo(InitiativeStatus.IN_CREATION);
         assertThat(scene.work(stage)).isEqualTo("formulate-hypothesis");
         assertThat(scene.trail(stage)).contains("initiative.held", "initiative.resumed");
@@ -335,7 +339,9 @@ class InitiativeLifeTest {
         act(
                 stage,
                 () -> commands.run(
-                        HoldInitiative.class, Target.of(stage.initiative()), ReasonAndDateRequest.of("Se espera a un socio", null)));
+                        HoldInitiative.class,
+                        Target.of(stage.initiative()),
+                        ReasonAndDateRequest.of("Se espera a un socio", null)));
         act(
                 stage,
                 () -> commands.run(
@@ -366,7 +372,8 @@ class InitiativeLifeTest {
                 () -> commands.run(
                         ReplanMilestone.class,
                         Target.of(stage.initiative()),
-                        new ReplanMilestoneRequest(Phase.MOBILISATION.name(), later.toString(), "Faltan reuniones", true, null)));
+                        new ReplanMilestoneRequest(
+                                Phase.MOBILISATION.name(), later.toString(), "Faltan reuniones", true, null)));
         assertThat(scene.initiative(stage).milestone(Phase.MOBILISATION).planned())
                 .isEqualTo(later);
         assertThat(reminder(stage).getDuedate().toInstant())

@@ -25,7 +25,8 @@ class InitiativeSample implements RecordSample {
         FormCommands commands = scene.bean(FormCommands.class);
         CreationScene creation = scene.bean(CreationScene.class);
         Supplier<String> enter = () -> creation.as(scene.stage.director(), () -> {
-            TaskForms.PreparedForm form = creation.inTransaction(() -> commands.form(RegisterInitiativeCommand.class, null));
+            TaskForms.PreparedForm form =
+                    creation.inTransaction(() -> commands.form(RegisterInitiativeCommand.class, null));
             ObjectNode data =
                     new SchemaClient("").answer(form.schema(), form.initial()).put("name", "Cacao de ensayo");
             return commands.submit(RegisterInitiativeCommand.class, (UUID) null, data)

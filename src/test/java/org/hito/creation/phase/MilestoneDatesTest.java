@@ -199,7 +199,10 @@ class MilestoneDatesTest {
         Stage stage = planned();
         clock.moveTo(M1.minusDays(10).atStartOfDay(java.time.ZoneOffset.UTC).toInstant());
         scene.as(stage.director(), () -> {
-            commands.run(HoldInitiative.class, Target.of(stage.initiative()), ReasonAndDateRequest.of("Se espera a un socio", null));
+            commands.run(
+                    HoldInitiative.class,
+                    Target.of(stage.initiative()),
+                    ReasonAndDateRequest.of("Se espera a un socio", null));
             return stage;
         });
         clock.advance(Duration.ofDays(30));
@@ -209,7 +212,10 @@ class MilestoneDatesTest {
         assertThat(page(stage)).doesNotContain("Con retraso");
 
         scene.as(stage.director(), () -> {
-            commands.run(ResumeInitiative.class, Target.of(stage.initiative()), ReasonAndDateRequest.of("El socio decidió", null));
+            commands.run(
+                    ResumeInitiative.class,
+                    Target.of(stage.initiative()),
+                    ReasonAndDateRequest.of("El socio decidió", null));
             return stage;
         });
         assertThat(scene.initiative(stage).late(M1.plusDays(20))).isFalse();

@@ -319,8 +319,8 @@ class AdviserFirmsTest {
     }
 
     private Set<UUID> twice(UUID reader, UUID body) {
-        return scene.as(
-                reader, () -> firms.warnings(bodies.get(body), bodies.seats(body)).twice());
+        return scene.as(reader, () -> firms.warnings(bodies.get(body), bodies.seats(body))
+                .twice());
     }
 
     private UUID council(UUID admin, Stage stage) {
@@ -354,7 +354,7 @@ class AdviserFirmsTest {
     }
 
     private Set<UUID> strangers(UUID reader, UUID body) {
-        return scene.as(
-                reader, () -> firms.warnings(bodies.get(body), bodies.seats(body)).strangers());
+        return scene.as(reader, () -> firms.warnings(bodies.get(body), bodies.seats(body))
+                .strangers());
     }
 }

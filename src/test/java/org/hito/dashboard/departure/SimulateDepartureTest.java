@@ -24,11 +24,11 @@ import org.hito.council.rule.HeadCount;
 import org.hito.council.rule.Outcome;
 import org.hito.council.rule.Share;
 import org.hito.council.rule.Vote;
+import org.hito.dashboard.departure.DepartureImpact.BlockedMatter;
 import org.hito.dashboard.departure.DepartureImpact.BodyAfter;
 import org.hito.dashboard.departure.DepartureImpact.LostSum;
 import org.hito.dashboard.departure.DepartureImpact.Matter;
 import org.hito.dashboard.departure.DepartureImpact.SeatAfter;
-import org.hito.dashboard.departure.DepartureImpact.BlockedMatter;
 import org.hito.dashboard.departure.DepartureImpact.VoteAtRisk;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.ContributionSource;
@@ -230,7 +230,8 @@ class SimulateDepartureTest {
 
         assertThatThrownBy(() -> scene.as(stranger, () -> run.execute(council.initiative(), "Entidad 1")))
                 .isInstanceOf(NotFound.class);
-        SimulateDeparture.Answer answer = scene.as(council.members().get(1), () -> run.execute(council.initiative(), "Nadie"));
+        SimulateDeparture.Answer answer =
+                scene.as(council.members().get(1), () -> run.execute(council.initiative(), "Nadie"));
         assertThat(answer.drill()).isNull();
         assertThat(answer.institutions()).containsExactly("Entidad 1", "Entidad 2", "Entidad 3");
     }

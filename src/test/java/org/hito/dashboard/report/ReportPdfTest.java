@@ -95,7 +95,11 @@ class ReportPdfTest {
                 List.of(ReportPdfPart.of("Resumen", List.of(), "", List.of(table))));
 
         return printer.print(new PdfSheet(
-                "dashboard/report/report-paper", values, Locale.forLanguageTag("es"), UUID.randomUUID(), Instant.EPOCH));
+                "dashboard/report/report-paper",
+                values,
+                Locale.forLanguageTag("es"),
+                UUID.randomUUID(),
+                Instant.EPOCH));
     }
 
     private static List<Cell> cells(String... texts) {

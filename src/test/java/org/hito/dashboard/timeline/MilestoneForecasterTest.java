@@ -9,9 +9,9 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.dashboard.timeline.MilestoneForecaster.Progress;
-import org.hito.dashboard.timeline.MilestoneForecaster.MilestoneForecast;
 import org.hito.dashboard.timeline.MilestoneForecaster.ForecastBasis;
+import org.hito.dashboard.timeline.MilestoneForecaster.MilestoneForecast;
+import org.hito.dashboard.timeline.MilestoneForecaster.Progress;
 import org.hito.initiative.InitiativeList;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Milestone;
@@ -117,7 +117,8 @@ class MilestoneForecasterTest {
                         .get(1)
                         .expected())
                 .isEqualTo(LocalDate.of(2027, 3, 23));
-        List<MilestoneForecast> resting = of(InitiativeStatus.ON_HOLD, null, MilestoneStatus.PENDING, Map.of(), progress);
+        List<MilestoneForecast> resting =
+                of(InitiativeStatus.ON_HOLD, null, MilestoneStatus.PENDING, Map.of(), progress);
         assertThat(resting).extracting(MilestoneForecast::expected).containsOnlyNulls();
         assertThat(resting.get(1).why()).isEqualTo(ForecastBasis.RESTS);
     }

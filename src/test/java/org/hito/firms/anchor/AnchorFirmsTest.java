@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
-import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.KnownFirm;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
@@ -81,7 +81,8 @@ class AnchorFirmsTest {
 
     private String firm(Stage stage, String name) {
         String all = name + " " + UUID.randomUUID();
-        transaction.executeWithoutResult(status -> register.register(stage.initiative(), List.of(KnownFirm.named(all))));
+        transaction.executeWithoutResult(
+                status -> register.register(stage.initiative(), List.of(KnownFirm.named(all))));
         return register.resolve(stage.initiative(), all).orElseThrow().toString();
     }
 

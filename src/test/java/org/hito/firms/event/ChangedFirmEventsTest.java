@@ -13,15 +13,15 @@ import org.camunda.bpm.engine.ManagementService;
 import org.camunda.bpm.engine.RuntimeService;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
-import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.ActorKind;
+import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
-import org.hito.testing.HitoTest;
 import org.hito.testing.AuditedCommandsCheck;
+import org.hito.testing.HitoTest;
 import org.hito.testing.SendsTwice;
 import org.hito.workflow.task.MyTasks.TaskView;
 import org.jspecify.annotations.Nullable;
@@ -337,8 +337,8 @@ class ChangedFirmEventsTest extends AuditedCommandsCheck {
     }
 
     private String firm(String name) {
-        transaction.executeWithoutResult(
-                status -> register.register(stage.initiative(), List.of(OrganisationFacts.named(name, ActorKind.FIRM))));
+        transaction.executeWithoutResult(status ->
+                register.register(stage.initiative(), List.of(OrganisationFacts.named(name, ActorKind.FIRM))));
         return register.resolve(stage.initiative(), name).orElseThrow().toString();
     }
 

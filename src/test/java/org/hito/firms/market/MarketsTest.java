@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
-import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.KnownFirm;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
@@ -44,7 +44,8 @@ class MarketsTest {
     void the_last_step_of_a_firm_in_a_market_tells_where_it_stands() {
         Stage stage = scene.registered();
         String name = "Café " + UUID.randomUUID();
-        transaction.executeWithoutResult(status -> register.register(stage.initiative(), List.of(KnownFirm.named(name))));
+        transaction.executeWithoutResult(
+                status -> register.register(stage.initiative(), List.of(KnownFirm.named(name))));
         String firm = register.resolve(stage.initiative(), name).orElseThrow().toString();
         String all = "/api/initiatives/" + stage.initiative() + "/markets";
         String blank =

@@ -10,8 +10,8 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
-import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.ActorKind;
+import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.platform.CommunityCalendar;
 import org.hito.testing.Answer;
@@ -172,8 +172,8 @@ class NeedsTest {
     }
 
     private String firm(Stage stage, String name) {
-        transaction.executeWithoutResult(
-                status -> register.register(stage.initiative(), List.of(OrganisationFacts.named(name, ActorKind.FIRM))));
+        transaction.executeWithoutResult(status ->
+                register.register(stage.initiative(), List.of(OrganisationFacts.named(name, ActorKind.FIRM))));
         return register.resolve(stage.initiative(), name).orElseThrow().toString();
     }
 

@@ -12,8 +12,8 @@ import org.hito.audit.Forgeries;
 import org.hito.audit.RecordCheck;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
-import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.KnownFirm;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
@@ -177,7 +177,8 @@ class FirmNetworksTest {
 
     private String firm(Stage stage) {
         String name = "Telares " + UUID.randomUUID();
-        transaction.executeWithoutResult(status -> register.register(stage.initiative(), List.of(KnownFirm.named(name))));
+        transaction.executeWithoutResult(
+                status -> register.register(stage.initiative(), List.of(KnownFirm.named(name))));
         return register.resolve(stage.initiative(), name).orElseThrow().toString();
     }
 

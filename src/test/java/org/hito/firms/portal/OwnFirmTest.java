@@ -12,11 +12,11 @@ import java.util.UUID;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.identity.People;
-import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.Commitment;
 import org.hito.organisation.register.CommitmentKind;
 import org.hito.organisation.register.KnownFirm;
 import org.hito.organisation.register.Organisations;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
@@ -78,7 +78,8 @@ class OwnFirmTest {
     }
 
     private String firm(String name) {
-        transaction.executeWithoutResult(status -> register.register(stage.initiative(), List.of(KnownFirm.named(name))));
+        transaction.executeWithoutResult(
+                status -> register.register(stage.initiative(), List.of(KnownFirm.named(name))));
         return register.resolve(stage.initiative(), name).orElseThrow().toString();
     }
 

@@ -255,7 +255,10 @@ class ServiceDeliveryTest {
 
         String form = send(200, first, get("/api/forms/deliver-service?about=" + one), null);
         List<String> offered = offered(form);
-        assertThat(offered).hasSize(DeliveryFirmOptions.OFFERED).doesNotContain(last).startsWith(text(form, "$.data.firm"));
+        assertThat(offered)
+                .hasSize(DeliveryFirmOptions.OFFERED)
+                .doesNotContain(last)
+                .startsWith(text(form, "$.data.firm"));
 
         send(201, first, post("/api/service-deliveries"), delivery(one, offered.get(0), today));
         String given = send(201, first, post("/api/service-deliveries"), delivery(one, taxId, today));

@@ -81,7 +81,8 @@ class RoleRulesTest {
         settings.withProperty("hito.identity.roles.chamber.none", "mail-domain=example.org");
 
         assertThat(rules().admits(token("chamber", entra(TENANT), claims))).isEqualTo(admitted);
-        assertThat(rules().admits(token("chamber", entra(OTHER_TENANT), claims))).isFalse();
+        assertThat(rules().admits(token("chamber", entra(OTHER_TENANT), claims)))
+                .isFalse();
         assertThat(rules().withoutSingleTenant()).isEmpty();
     }
 

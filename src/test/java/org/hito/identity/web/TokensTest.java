@@ -250,7 +250,9 @@ class TokensTest {
         mvc.perform(post("/me/tokens").param("areas", "", "TABLES").with(visitor))
                 .andExpect(status().isOk());
 
-        assertThat(tokens.of(owner.id())).singleElement().returns(List.of(TokenArea.TABLES), Tokens.TokenSummary::areas);
+        assertThat(tokens.of(owner.id()))
+                .singleElement()
+                .returns(List.of(TokenArea.TABLES), Tokens.TokenSummary::areas);
     }
 
     /** The API routes that the token's areas do not reject. */

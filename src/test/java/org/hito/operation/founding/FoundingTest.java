@@ -27,10 +27,10 @@ import org.hito.organisation.register.ActorKind;
 import org.hito.platform.StateConflict;
 import org.hito.testing.Community;
 import org.hito.testing.HitoTest;
-import org.hito.workflow.task.PendingActionCollector;
-import org.hito.workflow.task.PendingAction;
 import org.hito.workflow.task.CompleteTask;
 import org.hito.workflow.task.HandleTask;
+import org.hito.workflow.task.PendingAction;
+import org.hito.workflow.task.PendingActionCollector;
 import org.hito.workflow.task.TaskForms;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -130,7 +130,10 @@ class FoundingTest {
                 .isInstanceOf(StateConflict.class);
 
         scene.as(stage.director(), () -> {
-            commands.run(HoldInitiative.class, Target.of(stage.initiative()), ReasonAndDateRequest.of("Falta quien pague", null));
+            commands.run(
+                    HoldInitiative.class,
+                    Target.of(stage.initiative()),
+                    ReasonAndDateRequest.of("Falta quien pague", null));
             return stage;
         });
         UUID successor = scene.person("successor-" + UUID.randomUUID(), "DIRECTOR");
@@ -144,7 +147,10 @@ class FoundingTest {
         assertThat(soFar.missing(stage.initiative())).contains("founding.missing.DIRECTION");
         assertThat(scene.waiting(next)).as("what opened meanwhile rests too").isEmpty();
         scene.as(successor, () -> {
-            commands.run(ResumeInitiative.class, Target.of(stage.initiative()), ReasonAndDateRequest.of("Ya hay quien pague", null));
+            commands.run(
+                    ResumeInitiative.class,
+                    Target.of(stage.initiative()),
+                    ReasonAndDateRequest.of("Ya hay quien pague", null));
             return successor;
         });
         assertThat(scene.waiting(next)).contains("appoint-director", "name-advisers");

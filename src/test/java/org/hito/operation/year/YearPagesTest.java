@@ -67,7 +67,9 @@ class YearPagesTest {
 
         scene.as(stage.director(), () -> {
             commands.run(
-                    WithdrawInitiative.class, Target.of(stage.initiative()), ReasonAndDateRequest.of("Nadie la sostiene", null));
+                    WithdrawInitiative.class,
+                    Target.of(stage.initiative()),
+                    ReasonAndDateRequest.of("Nadie la sostiene", null));
             return operatingYear;
         });
 
@@ -110,7 +112,8 @@ class YearPagesTest {
         scene.as(
                 stage.director(),
                 () -> scene.inTransaction(() -> {
-                    OperatingYear approved = operatingYearRepository.change(operatingYear.id(), it -> it.decided(Outcome.APPROVED, null, it.begunAt()));
+                    OperatingYear approved = operatingYearRepository.change(
+                            operatingYear.id(), it -> it.decided(Outcome.APPROVED, null, it.begunAt()));
                     auditLog.record(YearAuditWriter.withState(approved, "operation.year-decided")
                             .with("outcome", "APPROVED"));
                     return approved;
@@ -120,7 +123,9 @@ class YearPagesTest {
         addAction(stage, 302, "Rueda de negocios", operatingYear.first(), operatingYear.last());
         addAction(stage, 302, "Feria", operatingYear.first(), operatingYear.last());
 
-        assertThat(actions.of(operatingYear.id())).extracting(YearAction::name).containsExactly("Rueda de negocios", "Feria");
+        assertThat(actions.of(operatingYear.id()))
+                .extracting(YearAction::name)
+                .containsExactly("Rueda de negocios", "Feria");
         assertThat(page(stage, plan)).contains("/actions/new", "12.500.000 COP");
         assertThat(page(stage, "/initiatives/" + stage.initiative() + "/history"))
                 .contains("agregó la acción «Feria»");

@@ -10,12 +10,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.hito.audit.AuditLogVerifier;
 import org.hito.audit.AuditStream;
 import org.hito.audit.SealedValues;
-import org.hito.audit.AuditLogVerifier;
 import org.hito.creation.phase.CreationScene;
-import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.ActorKind;
+import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.testing.Answer;
 import org.hito.testing.Api;
@@ -273,7 +273,8 @@ class ContactTest {
                 () -> community.inTransaction(() -> {
                     register.register(
                             stage.initiative(),
-                            List.of(new OrganisationFacts(name, ActorKind.FIRM, null, null, null, null, contact, null, null)));
+                            List.of(new OrganisationFacts(
+                                    name, ActorKind.FIRM, null, null, null, null, contact, null, null)));
                     return name;
                 }));
         List<String> ids =

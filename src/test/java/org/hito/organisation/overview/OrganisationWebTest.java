@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
-import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.ActorKind;
+import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.Organisations;
 import org.hito.platform.TaxId;
 import org.hito.testing.Answer;
@@ -266,8 +266,8 @@ class OrganisationWebTest {
     @Test
     void what_forms_of_initiatives_name_is_registered_once_and_learns() {
         String name = "Cámara " + UUID.randomUUID();
-        UUID first =
-                transaction.execute(status -> organisations.named(OrganisationFacts.named(name, null), UUID.randomUUID()));
+        UUID first = transaction.execute(
+                status -> organisations.named(OrganisationFacts.named(name, null), UUID.randomUUID()));
         UUID again = transaction.execute(status -> organisations.named(
                 OrganisationFacts.named(name.toUpperCase(), ActorKind.SUPPORT_PRIVATE), UUID.randomUUID()));
 
@@ -288,7 +288,8 @@ class OrganisationWebTest {
     }
 
     private @Nullable UUID named(String name) {
-        return transaction.execute(status -> organisations.named(OrganisationFacts.named(name, null), UUID.randomUUID()));
+        return transaction.execute(
+                status -> organisations.named(OrganisationFacts.named(name, null), UUID.randomUUID()));
     }
 
     private List<String> found(String person, String words) {

@@ -21,7 +21,8 @@ class FullDiskTest {
     @Test
     void aDatabaseThatStoppedGoesOnWhenThereIsRoom(@TempDir Path folder, CapturedOutput output) throws Exception {
         try (EmbeddedDatabase database = EmbeddedDatabase.open(folder)) {
-            DatabaseWatchdog watch = new DatabaseWatchdog(new DiskSpace(folder, DataSize.ofGigabytes(1), free::get), database);
+            DatabaseWatchdog watch =
+                    new DatabaseWatchdog(new DiskSpace(folder, DataSize.ofGigabytes(1), free::get), database);
             watch.check();
             assertThat(output).doesNotContain("free");
 

@@ -63,7 +63,8 @@ class MessageFormatterTest {
     void aDayIsSaidAsPeopleWriteIt() {
         LocaleContextHolder.setLocale(Locale.forLanguageTag("es"));
 
-        assertThat(messageFormatter.format("trail.council.session-convened", Map.of("actor", "Ana", "planned", "2026-10-02")))
+        assertThat(messageFormatter.format(
+                        "trail.council.session-convened", Map.of("actor", "Ana", "planned", "2026-10-02")))
                 .isEqualTo("Ana convocó la sesión del 2 oct 2026.");
     }
 

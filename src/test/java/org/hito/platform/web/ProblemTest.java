@@ -163,7 +163,8 @@ class ProblemTest {
                         .status()
                         .value())
                 .isEqualTo(409);
-        assertThat(ProblemMapper.of(new DuplicateKeyException("x")).status().value()).isEqualTo(409);
+        assertThat(ProblemMapper.of(new DuplicateKeyException("x")).status().value())
+                .isEqualTo(409);
         assertThat(ProblemMapper.of(new org.camunda.bpm.engine.OptimisticLockingException("x"))
                         .status()
                         .value())
@@ -176,7 +177,8 @@ class ProblemTest {
                         .status()
                         .value())
                 .isEqualTo(400);
-        assertThat(ProblemMapper.of(new IllegalStateException("x")).status().value()).isEqualTo(500);
+        assertThat(ProblemMapper.of(new IllegalStateException("x")).status().value())
+                .isEqualTo(500);
         assertThat(ProblemMapper.of(new StackOverflowError()).status().value()).isEqualTo(400);
     }
 }

@@ -90,7 +90,8 @@ class ReadConcurrencyFilterTest {
         return reader;
     }
 
-    private static void ask(ReadConcurrencyFilter filter, String method, String path, FilterChain page) throws Exception {
+    private static void ask(ReadConcurrencyFilter filter, String method, String path, FilterChain page)
+            throws Exception {
         filter.doFilter(new MockHttpServletRequest(method, path), new MockHttpServletResponse(), page);
     }
 }

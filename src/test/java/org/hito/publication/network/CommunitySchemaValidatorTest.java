@@ -12,9 +12,9 @@ import org.hito.organisation.register.KindGroup;
 import org.hito.project.register.ProjectKind;
 import org.hito.publication.open.CommunityTotals;
 import org.hito.publication.open.PublicCommunity;
-import org.hito.publication.page.PublicMetrics;
 import org.hito.publication.page.PublicIndicator;
 import org.hito.publication.page.PublicIndicator.Value;
+import org.hito.publication.page.PublicMetrics;
 import org.hito.publication.page.PublicPage;
 import org.hito.results.indicator.Direction;
 import org.hito.results.indicator.IndicatorSubject;
@@ -37,13 +37,15 @@ class CommunitySchemaValidatorTest {
 
     @Test
     void whatStrangersMakeUpIsFoundByItsPlace() {
-        assertThat(shape.violations(told(it -> it.put("schema", "urn:other:1")))).containsExactly("$.schema const");
+        assertThat(shape.violations(told(it -> it.put("schema", "urn:other:1"))))
+                .containsExactly("$.schema const");
         assertThat(shape.violations(told(it -> it.remove("totals")))).containsExactly("$ required");
         assertThat(shape.violations(told(it -> ((ObjectNode) it.get("totals")).put("firms", -1))))
                 .containsExactly("$.totals.firms minimum");
         assertThat(shape.violations(told(it -> ((ObjectNode) it.get("totals")).put("firms", "many"))))
                 .containsExactly("$.totals.firms type");
-        assertThat(shape.violations(told(it -> ((ObjectNode) it.get("initiatives").get(0)).put("path", "//elsewhere"))))
+        assertThat(shape.violations(
+                        told(it -> ((ObjectNode) it.get("initiatives").get(0)).put("path", "//elsewhere"))))
                 .containsExactly("$.initiatives[0].path pattern");
         assertThat(shape.violations(told(it -> {
                     ArrayNode money = (ArrayNode) it.get("totals").get("money");

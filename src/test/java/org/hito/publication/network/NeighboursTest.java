@@ -163,7 +163,8 @@ class NeighboursTest {
         UUID director = community.person("director", "DIRECTOR");
         assertThatThrownBy(() -> community.as(
                         director,
-                        () -> runner.run(AddCommunity.class, Target.NONE, new AddCommunity.AddCommunityRequest(address()))))
+                        () -> runner.run(
+                                AddCommunity.class, Target.NONE, new AddCommunity.AddCommunityRequest(address()))))
                 .isInstanceOf(NotAllowed.class);
         for (String wrong : List.of(
                 "", "cluster", "ftp://a.ejemplo.org", "http://u:p@a.ejemplo.org", "http://a.ejemplo.org/?x=1")) {

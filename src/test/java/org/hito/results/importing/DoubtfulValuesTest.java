@@ -29,8 +29,8 @@ class DoubtfulValuesTest {
             USD        | "7,5",Censo    |
             """)
     void warnsOfAValueThatMayMeanSomethingElse(String unit, String cells, String warning) {
-        MeasurementSchema schema = new MeasurementSchema(
-                MessageBundles.of("i18n/results"), List.of(TestIndicators.of("Ventas", unit)));
+        MeasurementSchema schema =
+                new MeasurementSchema(MessageBundles.of("i18n/results"), List.of(TestIndicators.of("Ventas", unit)));
         String text =
                 "Indicador,Fecha,Valor,Fuente\nVentas,2024,8,Censo\nVentas,2025," + cells + "\nDescargado de un portal";
 

@@ -81,7 +81,8 @@ class ExternalTasksIT extends ReleaseTestBase {
 
     @Test
     void theWorkerOfTheManualRunsOnCamundasClient() throws Exception {
-        assertThat(Files.readString(Path.of("src/docs/integrating/external-tasks.md"))).contains(Files.readString(EXAMPLE));
+        assertThat(Files.readString(Path.of("src/docs/integrating/external-tasks.md")))
+                .contains(Files.readString(EXAMPLE));
         activate(asking(AMOUNT).accounting().files());
         List<Stage> stages = List.of(waiting(1_000), waiting(900_000_000), waiting(0));
 

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import java.util.List;
 import java.util.Map;
-import org.hito.audit.History.EntryRef;
 import org.hito.audit.AuditLog.EngineRow;
+import org.hito.audit.History.EntryRef;
 import org.hito.workflow.history.LoggedHistory.Logged;
 import org.junit.jupiter.api.Test;
 

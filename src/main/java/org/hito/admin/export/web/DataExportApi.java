@@ -22,7 +22,8 @@ class DataExportApi {
 
     @GetMapping(path = "/api/community/export.zip", produces = ZIP)
     @ExpensiveExport
-    @Operation(operationId = "takeout_take", 
+    @Operation(
+            operationId = "takeout_take",
             summary = "Export all of the community's data as JSON, CSV and files",
             description = "For administrators.")
     void take(HttpServletResponse response) throws IOException {

@@ -1,23 +1,23 @@
 package org.hito.admin.retention.web;
-import io.swagger.v3.oas.annotations.media.Schema;
 
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
+import org.hito.admin.retention.PersonErasure;
 import org.hito.admin.retention.RetentionOverview;
 import org.hito.admin.retention.SoleAssigneeTasks;
-import org.hito.admin.retention.PersonErasure;
 import org.hito.admin.retention.StorageUsage;
 import org.hito.admin.retention.StorageUsage.Usage;
 import org.hito.identity.erasure.ErasablePeople.DueForErasure;
 import org.hito.identity.erasure.Erasure;
+import org.hito.identity.erasure.ErasureHistory.ErasureEntry;
 import org.hito.identity.erasure.ErasureReason;
 import org.hito.identity.erasure.RetentionHold;
 import org.hito.identity.erasure.RetentionPeriod;
-import org.hito.identity.erasure.ErasureHistory.ErasureEntry;
 import org.hito.platform.Ids;
 import org.hito.platform.past.TodayOnly;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +45,11 @@ class RetentionApi {
     record Kept(RetentionPeriod name, @Nullable Integer years) {}
 
     record Retention(
-            List<Kept> classes, List<Overdue> due, List<HoldJson> holds, List<ErasureJson> erased, List<Usage> stored) {}
+            List<Kept> classes,
+            List<Overdue> due,
+            List<HoldJson> holds,
+            List<ErasureJson> erased,
+            List<Usage> stored) {}
 
     record Overdue(RetentionPeriod kept, String name, Instant since, String path) {}
 
@@ -61,7 +65,9 @@ class RetentionApi {
     record ErasureJson(String kind, UUID id, ErasureReason ground, Instant at, long entry, @Nullable LocalDate until) {}
 
     @GetMapping("/api/retention")
-    @Operation(operationId = "keeping_show", summary = "Read the retention periods, holds, due and past erasures, and storage use")
+    @Operation(
+            operationId = "keeping_show",
+            summary = "Read the retention periods, holds, due and past erasures, and storage use")
     Retention show() {
         return new Retention(
                 Arrays.stream(RetentionPeriod.values())
@@ -86,7 +92,8 @@ class RetentionApi {
     }
 
     @GetMapping("/api/people/{id}/waiting")
-    @Operation(operationId = "keeping_waiting", 
+    @Operation(
+            operationId = "keeping_waiting",
             summary = "List the work that only this person can do",
             description = "This work stays undone if the account is closed.")
     List<SoleAssigneeTasks.WaitingTask> waiting(@PathVariable String id) {

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.hito.assurance.analysis.VersionChange;
 import org.hito.assurance.analysis.PastVersions;
 import org.hito.assurance.analysis.PastVersions.VersionComparison;
+import org.hito.assurance.analysis.VersionChange;
 import org.hito.workflow.engine.DeployedSources.Source;
 import org.hito.workflow.engine.DeployedVersions.Kind;
 import org.hito.workflow.engine.DeployedVersions.Version;
@@ -60,7 +60,8 @@ class PastVersionPages {
         if (other != null && other.version() > versionComparison.version().version()) {
             // always compare from the older version to the newer one, so that later additions show as added
             versionComparison = versions.show(
-                    versionComparison.thing().key() + ":" + other.version(), versionComparison.version().version());
+                    versionComparison.thing().key() + ":" + other.version(),
+                    versionComparison.version().version());
         }
         page.addAttribute("shown", versionComparison);
         page.addAttribute("notes", notes(versionComparison.changes(), false, locale));
@@ -90,7 +91,8 @@ class PastVersionPages {
                 .map(it -> new DiagramNote(
                         it.getKey(),
                         it.getValue().stream()
-                                .map(versionChange -> messages.getMessage("Change." + versionChange.kind() + ".sign", null, locale))
+                                .map(versionChange ->
+                                        messages.getMessage("Change." + versionChange.kind() + ".sign", null, locale))
                                 .collect(Collectors.joining(" ")),
                         MARKERS.getOrDefault(it.getValue().get(0).kind(), "is-changed"),
                         "#change-" + it.getKey()))

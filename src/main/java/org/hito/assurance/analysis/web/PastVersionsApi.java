@@ -4,9 +4,9 @@ import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.OffsetDateTime;
 import java.util.List;
-import org.hito.assurance.analysis.VersionChange;
 import org.hito.assurance.analysis.PastVersions;
 import org.hito.assurance.analysis.PastVersions.VersionComparison;
+import org.hito.assurance.analysis.VersionChange;
 import org.hito.platform.CommunityCalendar;
 import org.hito.workflow.engine.DeployedVersions;
 import org.hito.workflow.engine.DeployedVersions.Version;
@@ -38,7 +38,8 @@ class PastVersionsApi {
             List<SinceJson> versions) {}
 
     @Schema(name = "VersionChange")
-    record ChangeJson(VersionChange.Kind kind, String element, String name, @Nullable String before, @Nullable String after) {}
+    record ChangeJson(
+            VersionChange.Kind kind, String element, String name, @Nullable String before, @Nullable String after) {}
 
     @Schema(name = "VersionSince")
     record SinceJson(int version, OffsetDateTime since) {}

@@ -13,8 +13,8 @@ import org.hito.assurance.analysis.RedFlags;
 import org.hito.assurance.analysis.RedFlags.Firm;
 import org.hito.assurance.analysis.RedFlags.FlaggedEntry;
 import org.hito.audit.AuditReadFilter;
-import org.hito.history.InitiativeHistory.DescribedEntry;
 import org.hito.history.AuditNames;
+import org.hito.history.InitiativeHistory.DescribedEntry;
 import org.hito.history.web.AuditEntryJson;
 import org.hito.history.web.HistoryLine;
 import org.hito.platform.CommunityCalendar;
@@ -71,7 +71,8 @@ class RedFlagPages {
      * @param firm the firm that is on both sides, or null for other kinds of red flag
      */
     @Schema(name = "Clue")
-    record RedFlagJson(AuditEntryJson entry, @Nullable AuditEntryJson before, @Nullable String day, @Nullable Firm firm) {}
+    record RedFlagJson(
+            AuditEntryJson entry, @Nullable AuditEntryJson before, @Nullable String day, @Nullable Firm firm) {}
 
     private final RedFlags redFlags;
     private final AuditNames names;
@@ -129,8 +130,8 @@ class RedFlagPages {
                 "/audit/clues?" + RedFlagQuery.query(filter),
                 "clues",
                 COLUMNS,
-                PageOf.all(
-                        after -> (after == null ? first : redFlags.page(filter, after, PageLimit.MAX)).with(this::lines)),
+                PageOf.all(after ->
+                        (after == null ? first : redFlags.page(filter, after, PageLimit.MAX)).with(this::lines)),
                 response);
     }
 
@@ -151,7 +152,8 @@ class RedFlagPages {
 
     @GetMapping("/api/audit/clues")
     @ResponseBody
-    @Operation(operationId = "clue_data", 
+    @Operation(
+            operationId = "clue_data",
             summary = "List the red flags in the audit log, newest first",
             description = "`from` and `to` are inclusive dates. The default is the year up to today.")
     PageOf<RedFlagJson> data(
@@ -197,7 +199,9 @@ class RedFlagPages {
                 before == null ? null : before.entry().seq(),
                 entry.entry().hash(),
                 it.firm() == null ? null : it.firm().name(),
-                it.firm() == null ? null : messages.getMessage(matchKey(it.firm()), null, LocaleContextHolder.getLocale()));
+                it.firm() == null
+                        ? null
+                        : messages.getMessage(matchKey(it.firm()), null, LocaleContextHolder.getLocale()));
     }
 
     private Map<String, String> histories(List<FlaggedEntry> found) {

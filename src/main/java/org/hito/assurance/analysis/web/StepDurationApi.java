@@ -6,8 +6,8 @@ import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.List;
 import org.hito.assurance.analysis.StepDurations;
-import org.hito.assurance.analysis.StepDurations.Query;
 import org.hito.assurance.analysis.StepDurations.Line;
+import org.hito.assurance.analysis.StepDurations.Query;
 import org.hito.assurance.analysis.StepDurations.Report;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
@@ -49,13 +49,18 @@ class StepDurationApi {
     }
 
     @GetMapping("/api/audit/times")
-    @Operation(operationId = "times_all", summary = "Read the step durations and waiting work of all initiatives", description = "For auditors.")
+    @Operation(
+            operationId = "times_all",
+            summary = "Read the step durations and waiting work of all initiatives",
+            description = "For auditors.")
     TimesJson all(@RequestParam(required = false) @Nullable String model) {
         return json(times.show(new Query(null, model)));
     }
 
     @GetMapping("/api/initiatives/{id}/times")
-    @Operation(operationId = "times_ofInitiative", summary = "Read the step durations and waiting work of an initiative")
+    @Operation(
+            operationId = "times_ofInitiative",
+            summary = "Read the step durations and waiting work of an initiative")
     TimesJson ofInitiative(@PathVariable String id, @RequestParam(required = false) @Nullable String model) {
         return json(times.show(new Query(Ids.ofInitiative(id), model)));
     }

@@ -7,8 +7,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import org.hito.assurance.analysis.StepDurations;
-import org.hito.assurance.analysis.StepDurations.Query;
 import org.hito.assurance.analysis.StepDurations.Line;
+import org.hito.assurance.analysis.StepDurations.Query;
 import org.hito.assurance.analysis.StepDurations.Report;
 import org.hito.audit.record.KnownDifferences;
 import org.hito.initiative.InitiativeFrames;
@@ -134,9 +134,13 @@ class StepDurationPages {
 
     private DiagramNote note(Line line, Report report, String cases) {
         StepDuration stepDuration = line.taken();
-        String marker = stepDuration.waiting() > 0 ? "is-awaited" : line.equals(report.longest()) ? "is-longest" : "is-passed";
+        String marker =
+                stepDuration.waiting() > 0 ? "is-awaited" : line.equals(report.longest()) ? "is-longest" : "is-passed";
         return new DiagramNote(
-                stepDuration.element(), took.diagramLabel(stepDuration.median(), stepDuration.waiting()), marker, cases + stepDuration.element());
+                stepDuration.element(),
+                took.diagramLabel(stepDuration.median(), stepDuration.waiting()),
+                marker,
+                cases + stepDuration.element());
     }
 
     private static Query query(@Nullable String id, @Nullable String model) {

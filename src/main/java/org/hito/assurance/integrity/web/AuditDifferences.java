@@ -16,10 +16,10 @@ import org.hito.audit.RecordAlarm;
 import org.hito.audit.RecordCheck;
 import org.hito.audit.record.KnownDifferences;
 import org.hito.audit.record.SummaryCheck;
+import org.hito.history.AuditNames;
 import org.hito.history.DifferenceFormatter;
 import org.hito.history.DifferenceFormatter.Line;
 import org.hito.history.InitiativeHistory.DescribedEntry;
-import org.hito.history.AuditNames;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +39,8 @@ public class AuditDifferences {
      * @param said the audit log's description of it, for auditors, or null; set even if the entry was tampered with
      * @param path the page that shows both values, for auditors, or null
      */
-    public record DifferingRecord(String kind, String history, boolean spoiled, @Nullable String said, @Nullable String path) {}
+    public record DifferingRecord(
+            String kind, String history, boolean spoiled, @Nullable String said, @Nullable String path) {}
 
     /** @param more the number of further records */
     public record DifferingRecords(List<DifferingRecord> first, int more) {}
@@ -87,7 +88,8 @@ public class AuditDifferences {
             found.addAll(summaries.on(page));
         }
         found.addAll(known.on(page));
-        return new PageDifferences(!found.isEmpty(), audits && !found.isEmpty() ? words.lines(List.copyOf(found)) : List.of());
+        return new PageDifferences(
+                !found.isEmpty(), audits && !found.isEmpty() ? words.lines(List.copyOf(found)) : List.of());
     }
 
     /**
@@ -118,7 +120,9 @@ public class AuditDifferences {
                                 it.kind(),
                                 histories.getOrDefault(it.stream(), it.stream()),
                                 spoiled.contains(DifferenceFormatter.place(it)),
-                                spoiled.contains(DifferenceFormatter.place(it)) ? null : DifferenceFormatter.sentence(it, said),
+                                spoiled.contains(DifferenceFormatter.place(it))
+                                        ? null
+                                        : DifferenceFormatter.sentence(it, said),
                                 audits ? it.path() : null))
                         .toList(),
                 things.size() - first.size());

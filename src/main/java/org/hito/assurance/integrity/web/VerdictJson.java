@@ -1,14 +1,14 @@
 package org.hito.assurance.integrity.web;
-import io.swagger.v3.oas.annotations.media.Schema;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.List;
 import org.hito.assurance.integrity.Integrity;
-import org.hito.audit.Difference;
 import org.hito.audit.AuditLogVerifier;
 import org.hito.audit.AuditLogVerifier.Flaw;
+import org.hito.audit.Difference;
 import org.hito.platform.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
 

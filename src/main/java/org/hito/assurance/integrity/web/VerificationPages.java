@@ -26,7 +26,8 @@ class VerificationPages {
     private final DifferenceFormatter words;
     private final SearchIndexCheck search;
 
-    VerificationPages(IntegrityCheck check, InitiativeFrames frames, DifferenceFormatter words, SearchIndexCheck search) {
+    VerificationPages(
+            IntegrityCheck check, InitiativeFrames frames, DifferenceFormatter words, SearchIndexCheck search) {
         this.check = check;
         this.frames = frames;
         this.words = words;

@@ -60,7 +60,8 @@ class OfferProof {
 
     /** The permission is checked again before this call, because the user may have been recused since the proof was prepared. */
     void download(Paths paths, Proof proof, HttpServletResponse response) throws IOException {
-        PreparedProof preparedProof = shelf.find(people.current().id(), paths.about).orElse(null);
+        PreparedProof preparedProof =
+                shelf.find(people.current().id(), paths.about).orElse(null);
         send.to(response, paths.about, proof, preparedProof == null ? null : preparedProof.file());
     }
 }

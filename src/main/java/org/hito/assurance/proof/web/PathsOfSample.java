@@ -10,7 +10,9 @@ final class PathsOfSample {
 
     static OfferProof.Paths of(DecisionSample.Criteria criteria) {
         return new OfferProof.Paths(
-                path("/audit/sample", criteria), path("/audit/sample/proof", criteria), path("/audit/sample.zip", criteria));
+                path("/audit/sample", criteria),
+                path("/audit/sample/proof", criteria),
+                path("/audit/sample.zip", criteria));
     }
 
     private static String path(String path, DecisionSample.Criteria criteria) {

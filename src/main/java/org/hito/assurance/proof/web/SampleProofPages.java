@@ -1,8 +1,8 @@
 package org.hito.assurance.proof.web;
 
-import org.hito.assurance.search.SampleQuery;
-import org.hito.assurance.search.DecisionSample;
 import org.hito.assurance.proof.ProofOfSample;
+import org.hito.assurance.search.DecisionSample;
+import org.hito.assurance.search.SampleQuery;
 import org.hito.command.NotACommand;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.web.ExpensiveExport;

@@ -25,7 +25,10 @@ class AuditSearchApi {
     }
 
     @GetMapping("/api/audit/search")
-    @Operation(operationId = "trailSearch_search", summary = "Search the audit log, newest first", description = "`from` and `to` are inclusive dates.")
+    @Operation(
+            operationId = "trailSearch_search",
+            summary = "Search the audit log, newest first",
+            description = "`from` and `to` are inclusive dates.")
     PageOf<AuditEntryJson> search(
             @ParameterObject AuditSearchQuery asked,
             @RequestParam(required = false) @Nullable String after,

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 import org.hito.assurance.search.AuditSearch;
 import org.hito.audit.AuditReadFilter;
 import org.hito.history.AuditExportColumns;
-import org.hito.history.InitiativeHistory.DescribedEntry;
 import org.hito.history.AuditNames;
+import org.hito.history.InitiativeHistory.DescribedEntry;
 import org.hito.history.web.AuditEntryJsonWriter;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.PageLimit;
@@ -117,7 +117,10 @@ class AuditSearchExport {
         return response.getWriter();
     }
 
-    private void each(Function<@Nullable String, PageOf<DescribedEntry>> pages, PageOf<DescribedEntry> first, Consumer<List<DescribedEntry>> write) {
+    private void each(
+            Function<@Nullable String, PageOf<DescribedEntry>> pages,
+            PageOf<DescribedEntry> first,
+            Consumer<List<DescribedEntry>> write) {
         write.accept(first.items());
         for (String next = first.next(); next != null; ) {
             PageOf<DescribedEntry> page = pages.apply(next);

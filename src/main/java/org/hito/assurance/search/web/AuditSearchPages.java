@@ -2,8 +2,8 @@ package org.hito.assurance.search.web;
 
 import java.util.Map;
 import org.hito.assurance.search.AuditSearch;
-import org.hito.history.InitiativeHistory.DescribedEntry;
 import org.hito.history.AuditNames;
+import org.hito.history.InitiativeHistory.DescribedEntry;
 import org.hito.history.web.HistoryLine;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
@@ -35,8 +35,8 @@ class AuditSearchPages {
     @GetMapping("/audit/search")
     String search(AuditSearchQuery asked, @RequestParam(required = false) @Nullable String after, Model model) {
         PageOf<DescribedEntry> page = search.page(asked.toCriteria(), after, PageLimit.DEFAULT);
-        Map<String, String> histories =
-                names.streamLabels(page.items().stream().map(it -> it.entry().stream()).toList());
+        Map<String, String> histories = names.streamLabels(
+                page.items().stream().map(it -> it.entry().stream()).toList());
         model.addAttribute("asked", asked.toCriteria());
         model.addAttribute("about", asked.about() == null ? null : names.ofThing(asked.about()));
         model.addAttribute("kinds", search.kinds());

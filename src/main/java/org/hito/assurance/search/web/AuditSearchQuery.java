@@ -28,7 +28,13 @@ record AuditSearchQuery(
 
     AuditSearch.Criteria toCriteria() {
         return new AuditSearch.Criteria(
-                blankToNull(words), blankToNull(kind), blankToNull(person), from, to, Boolean.TRUE.equals(reading), about);
+                blankToNull(words),
+                blankToNull(kind),
+                blankToNull(person),
+                from,
+                to,
+                Boolean.TRUE.equals(reading),
+                about);
     }
 
     /** The same criteria as a query string. */

@@ -136,8 +136,7 @@ public class BodyViews implements ApiView<Body, BodyView> {
 
     public List<BodyView.PackView> packs() {
         return Arrays.stream(RulePack.values())
-                .map(pack ->
-                        new BodyView.PackView(pack.id(), asText(pack.rule()), sentences(pack.rule()), pack.rule()))
+                .map(pack -> new BodyView.PackView(pack.id(), asText(pack.rule()), sentences(pack.rule()), pack.rule()))
                 .toList();
     }
 
@@ -156,7 +155,10 @@ public class BodyViews implements ApiView<Body, BodyView> {
     }
 
     private static BodyView.SeatView seat(
-            Seat seat, Map<UUID, PersonView> known, AdviserFirms.SeatWarnings seatWarnings, @Nullable LocalDate chairFrom) {
+            Seat seat,
+            Map<UUID, PersonView> known,
+            AdviserFirms.SeatWarnings seatWarnings,
+            @Nullable LocalDate chairFrom) {
         PersonView holder = seat.holder() == null ? null : known.get(seat.holder());
         return new BodyView.SeatView(
                 seat.id(),

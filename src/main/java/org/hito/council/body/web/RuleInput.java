@@ -4,10 +4,10 @@ import java.io.Serializable;
 import java.time.LocalDate;
 import org.hito.council.rule.BallotsShown;
 import org.hito.council.rule.CouncilRule;
-import org.hito.council.rule.VoteRequirement;
 import org.hito.council.rule.QuorumBy;
 import org.hito.council.rule.RulePack;
 import org.hito.council.rule.ThresholdBase;
+import org.hito.council.rule.VoteRequirement;
 import org.hito.council.rule.WaivedBy;
 import org.hito.platform.BadInput;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +52,9 @@ record RuleInput(
                     measure(quorum, own.quorum()),
                     quorumBy == null ? own.quorumBy() : quorumBy,
                     Boolean.TRUE.equals(writtenByAll),
-                    secondCallQuorum == null || secondCallQuorum.isBlank() ? null : VoteRequirement.of(secondCallQuorum),
+                    secondCallQuorum == null || secondCallQuorum.isBlank()
+                            ? null
+                            : VoteRequirement.of(secondCallQuorum),
                     measure(threshold, own.threshold()),
                     thresholdOf == null ? own.thresholdOf() : thresholdOf,
                     minimumApprovals == null ? 0 : minimumApprovals,

@@ -65,7 +65,11 @@ class DecisionExport {
     private final MessageSource texts;
 
     DecisionExport(
-            DecisionRegister register, DecisionViews views, DecisionRegisterPdf sheet, DateFormatter dateFormatter, MessageSource texts) {
+            DecisionRegister register,
+            DecisionViews views,
+            DecisionRegisterPdf sheet,
+            DateFormatter dateFormatter,
+            MessageSource texts) {
         this.register = register;
         this.views = views;
         this.sheet = sheet;

@@ -15,11 +15,11 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
-import org.hito.council.decision.ElectionWinners;
 import org.hito.council.decision.Decision;
 import org.hito.council.decision.DecisionFilter;
 import org.hito.council.decision.DecisionRegister;
 import org.hito.council.decision.DecisionWarnings;
+import org.hito.council.decision.ElectionWinners;
 import org.hito.identity.People;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
@@ -104,7 +104,10 @@ class DecisionRegisterPdf {
         values.put("warned", !warned.isEmpty());
         values.put(
                 "made",
-                message("council.sheet.made", dateFormatter.moment(now), people.current().displayName()));
+                message(
+                        "council.sheet.made",
+                        dateFormatter.moment(now),
+                        people.current().displayName()));
         values.put("more", next == null ? "" : message("council.sheet.more", found.size()));
         UUID id = UUID.nameUUIDFromBytes((language + " " + now + " " + filter).getBytes(StandardCharsets.UTF_8));
         return printer.print(new PdfSheet("council/decisions-sheet", values, language, id, now));
@@ -168,7 +171,9 @@ class DecisionRegisterPdf {
         if (chosen == null) {
             return message("status." + it.outcome());
         }
-        return chosen.isEmpty() ? message("status.NOT_CHOSEN") : message("council.choice.outcome", String.join("; ", chosen));
+        return chosen.isEmpty()
+                ? message("status.NOT_CHOSEN")
+                : message("council.choice.outcome", String.join("; ", chosen));
     }
 
     private String votes(Decision it) {

@@ -24,7 +24,8 @@ class ActionItemApi {
     record AgreedTasks(List<EarlierActionItems.AgreedLine> items) {}
 
     @GetMapping("/api/sessions/{id}/agreed-tasks")
-    @Operation(operationId = "agreed_agreed", 
+    @Operation(
+            operationId = "agreed_agreed",
             summary = "List the agreed tasks to review at a session",
             description = "Includes the body's open tasks and those settled since its last session.")
     AgreedTasks agreed(@PathVariable String id) {

@@ -6,8 +6,8 @@ import java.util.UUID;
 import org.hito.command.Commands;
 import org.hito.command.Redirect;
 import org.hito.command.Target;
-import org.hito.council.minutes.CorrectAttendance;
 import org.hito.council.minutes.AttendanceCorrectionRequest;
+import org.hito.council.minutes.CorrectAttendance;
 import org.hito.form.FormInvalid;
 import org.hito.platform.AfterRequest;
 import org.hito.platform.BadInput;
@@ -35,7 +35,8 @@ class AttendancePages {
 
     /** A rejected correction is shown in its form again. */
     @PostMapping
-    String correct(@PathVariable String id, AttendanceCorrectionRequest typed, RedirectAttributes flash, Locale locale) {
+    String correct(
+            @PathVariable String id, AttendanceCorrectionRequest typed, RedirectAttributes flash, Locale locale) {
         UUID minutes = Ids.of(id);
         Redirect back = new Redirect("/minutes/" + minutes + "/draft", Map.of());
         String error;

@@ -12,9 +12,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hito.council.session.AttendanceChoice;
 import org.hito.council.session.AttendanceMode;
+import org.hito.council.session.AttendancePeriod;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionSeat;
-import org.hito.council.session.AttendancePeriod;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.platform.CommunityCalendar;
@@ -54,7 +54,8 @@ class AttendanceRows {
         List<SessionSeat> seats = session.seats();
         Map<UUID, PersonView> names = people.all(seats.stream()
                 .flatMap(it -> Stream.concat(
-                        Stream.ofNullable(it.holder()), it.attendancePeriods().stream().map(AttendancePeriod::person)))
+                        Stream.ofNullable(it.holder()),
+                        it.attendancePeriods().stream().map(AttendancePeriod::person)))
                 .collect(Collectors.toSet()));
         return seats.stream().flatMap(it -> rows(session, it, names)).toList();
     }

@@ -7,9 +7,9 @@ import org.hito.command.Commands;
 import org.hito.command.Redirect;
 import org.hito.command.Target;
 import org.hito.council.minutes.CommentOnDraft;
+import org.hito.council.minutes.DraftCommentRequest;
 import org.hito.council.minutes.Minutes;
 import org.hito.council.minutes.MinutesList;
-import org.hito.council.minutes.DraftCommentRequest;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionReader;
 import org.hito.form.FormInvalid;
@@ -83,7 +83,10 @@ class DraftPages {
         Redirect back = new Redirect("/minutes/" + minutes + "/draft#point-" + number, Map.of());
         String error;
         try {
-            commands.run(CommentOnDraft.class, Target.of(minutes).with("number", number), new DraftCommentRequest(text, null));
+            commands.run(
+                    CommentOnDraft.class,
+                    Target.of(minutes).with("number", number),
+                    new DraftCommentRequest(text, null));
             return back.notice("council.draft.commented").send(flash);
         } catch (FormInvalid invalid) {
             error = invalid.errors().get(0).message();

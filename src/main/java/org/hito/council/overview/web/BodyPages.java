@@ -107,9 +107,7 @@ class BodyPages {
 
     /** Returns the people who may hold a seat. */
     private List<PersonView> eligibleMembers() {
-        return people.enabled().stream()
-                .filter(it -> !it.oversees())
-                .toList();
+        return people.enabled().stream().filter(it -> !it.oversees()).toList();
     }
 
     private boolean mayAddBody() {

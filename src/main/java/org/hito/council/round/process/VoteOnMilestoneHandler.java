@@ -8,8 +8,8 @@ import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.council.item.VoteExplanations;
 import org.hito.council.item.AllowedVotes;
+import org.hito.council.item.VoteExplanations;
 import org.hito.council.round.CastBallot;
 import org.hito.council.rule.Vote;
 import org.hito.form.FieldError;
@@ -105,7 +105,8 @@ public class VoteOnMilestoneHandler implements FormHandler<VoteOnMilestoneForm> 
         if (ballotContent.vote().needsGrounds() && ballotContent.grounds() == null && !secret.getAsBoolean()) {
             errors.add(FieldError.of("grounds", "required"));
         }
-        if (ballotContent.vote() == Vote.APPROVE_WITH_CONDITIONS && ballotContent.conditions().isEmpty()) {
+        if (ballotContent.vote() == Vote.APPROVE_WITH_CONDITIONS
+                && ballotContent.conditions().isEmpty()) {
             errors.add(FieldError.of("conditions", "required"));
         }
         for (int i = 0; i < ballotContent.conditions().size(); i++) {

@@ -107,8 +107,9 @@ class BallotForms {
     CastBallot.BallotContent read(Round round, FormDataRequest sent) {
         BallotForm ballotForm = ballotForm(round);
         ObjectNode data = submission.data(sent, ballotForm.schema().id());
-        ObjectNode accepted =
-                submission.accept(ballotForm.schema(), data, ballotForm.initial(), null).data();
+        ObjectNode accepted = submission
+                .accept(ballotForm.schema(), data, ballotForm.initial(), null)
+                .data();
         if (round.item().choice() == null) {
             VoteOnMilestoneForm ballot = json.treeToValue(accepted, VoteOnMilestoneForm.class);
             refuse(ballotForm, votes.check(ballot, round::secret));

@@ -2,10 +2,10 @@ package org.hito.council.round.web;
 
 import java.util.List;
 import org.hito.council.item.ItemTitles;
-import org.hito.council.round.SessionLookup;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundAccess;
 import org.hito.council.round.RoundList;
+import org.hito.council.round.SessionLookup;
 import org.springframework.stereotype.Component;
 import org.springframework.ui.Model;
 

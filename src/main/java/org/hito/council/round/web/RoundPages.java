@@ -4,8 +4,8 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
 import java.util.Locale;
 import org.hito.command.Commands;
-import org.hito.command.NotACommand;
 import org.hito.command.FormDataRequest;
+import org.hito.command.NotACommand;
 import org.hito.command.Target;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundAccess;
@@ -64,7 +64,8 @@ class RoundPages {
         Round asked = access.visible(Ids.of(id));
         RoundView round = pageModel.fill(asked, model);
         model.addAttribute(
-                "notSeated", asked.open() ? asked.whyNotSeated(currentUser.person()).orElse(null) : null);
+                "notSeated",
+                asked.open() ? asked.whyNotSeated(currentUser.person()).orElse(null) : null);
         if (round.may("ballot")) {
             RoundView.SeatView seat = round.mySeat();
             model.addAttribute(

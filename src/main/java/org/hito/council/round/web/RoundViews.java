@@ -15,16 +15,16 @@ import org.hito.command.Commands;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
 import org.hito.council.item.Item;
-import org.hito.council.round.SessionLookup;
 import org.hito.council.round.CastBallot.BallotContent;
 import org.hito.council.round.ClaimRecusal;
 import org.hito.council.round.RecusalClaim;
 import org.hito.council.round.RollSeat;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundContext;
-import org.hito.council.round.RoundPermissions;
 import org.hito.council.round.RoundContextLoader;
+import org.hito.council.round.RoundPermissions;
 import org.hito.council.round.RuleOnRecusal;
+import org.hito.council.round.SessionLookup;
 import org.hito.council.round.VotesLeft;
 import org.hito.council.round.web.RoundView.SecretVoteView;
 import org.hito.council.rule.Choice;
@@ -227,6 +227,8 @@ public class RoundViews implements ApiView<Round, RoundView> {
 
     private List<String> sentences(List<RuleMessage> reasons) {
         Locale locale = LocaleContextHolder.getLocale();
-        return reasons.stream().map(ruleMessage -> ruleMessage.in(texts, locale)).toList();
+        return reasons.stream()
+                .map(ruleMessage -> ruleMessage.in(texts, locale))
+                .toList();
     }
 }

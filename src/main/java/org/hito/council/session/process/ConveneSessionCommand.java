@@ -19,16 +19,16 @@ import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
 import org.hito.council.round.AgendaItems.Titled;
 import org.hito.council.session.ConveneSession;
+import org.hito.council.session.DefaultAgendas;
+import org.hito.council.session.DefaultAgendas.AgendaTemplate;
 import org.hito.council.session.MinutesAwaitingApproval;
 import org.hito.council.session.NamedAgendas;
 import org.hito.council.session.NamedAgendas.NamedAgenda;
 import org.hito.council.session.NoticePeriod;
-import org.hito.council.session.SessionTexts;
 import org.hito.council.session.SessionAccess;
 import org.hito.council.session.SessionId;
+import org.hito.council.session.SessionTexts;
 import org.hito.council.session.SessionType;
-import org.hito.council.session.DefaultAgendas;
-import org.hito.council.session.DefaultAgendas.AgendaTemplate;
 import org.hito.council.session.WaitingMatters;
 import org.hito.form.FieldError;
 import org.hito.form.FormOption;
@@ -156,7 +156,9 @@ public class ConveneSessionCommand
         secretaries.stream().findFirst().ifPresent(it -> data.put("secretary", it.username()));
         List<MinutesAwaitingApproval.Draft> minutes = minutesAwaitingApproval.of(body.id());
         List<String> proposed = Stream.concat(
-                        minutes.stream().filter(MinutesAwaitingApproval.Draft::shared).map(MinutesAwaitingApproval.Draft::minutes),
+                        minutes.stream()
+                                .filter(MinutesAwaitingApproval.Draft::shared)
+                                .map(MinutesAwaitingApproval.Draft::minutes),
                         waiting.stream().map(Titled::id))
                 .map(UUID::toString)
                 .toList();
@@ -299,7 +301,11 @@ public class ConveneSessionCommand
 
     /** Clients may send reasons for short notice even if the notice is long enough. These are ignored. */
     private static void dropUnneededUrgency(TaskForms.PreparedForm preparedForm, ObjectNode sent) {
-        if (preparedForm.schema().field("urgency").filter(it -> it.isHiddenBy(sent)).isPresent()) {
+        if (preparedForm
+                .schema()
+                .field("urgency")
+                .filter(it -> it.isHiddenBy(sent))
+                .isPresent()) {
             sent.remove("urgency");
         }
     }

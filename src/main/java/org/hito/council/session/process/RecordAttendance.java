@@ -6,11 +6,11 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.ChangeLog;
 import org.hito.command.CommandRoute;
 import org.hito.command.EditField;
+import org.hito.command.FormDataRequest;
 import org.hito.command.InlineEdit;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.None;
-import org.hito.command.FormDataRequest;
 import org.hito.command.Target;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionContext;
@@ -39,7 +39,8 @@ import tools.jackson.databind.node.ObjectNode;
         operation = "session_attendance_1",
         may = "attendance",
         customPage = true)
-public class RecordAttendance implements InputCommand<SessionContext, FormDataRequest, None>, InlineEdit<SessionContext> {
+public class RecordAttendance
+        implements InputCommand<SessionContext, FormDataRequest, None>, InlineEdit<SessionContext> {
 
     /** @param data the current attendance */
     public record Form(FormSchema schema, ObjectNode data) {}

@@ -74,8 +74,9 @@ class RecordAttendanceHandler implements FormHandler<RecordAttendanceForm> {
         ObjectNode data = json.createObjectNode();
         ArrayNode rows = data.putArray("seats");
         boolean begun = session.status() != SessionStatus.CONVENED;
-        Set<UUID> excused =
-                guestsAndApologies.apologies(session.id()).stream().map(Apology::seat).collect(Collectors.toSet());
+        Set<UUID> excused = guestsAndApologies.apologies(session.id()).stream()
+                .map(Apology::seat)
+                .collect(Collectors.toSet());
         for (SessionSeat seat : seats) {
             AttendanceChoice choice = begun ? seat.choice() : expected(session, seat, excused);
             rows.addObject().put("name", name(seat, known)).put("mode", choice.name());

@@ -13,10 +13,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hito.command.CommandRoute;
+import org.hito.command.FormDataRequest;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.None;
-import org.hito.command.FormDataRequest;
 import org.hito.council.round.CastBallot.BallotContent;
 import org.hito.council.round.Condition;
 import org.hito.council.round.Round;
@@ -234,8 +234,9 @@ public class RecordShowOfHands implements InputCommand<PointContext, FormDataReq
     public None record(PointContext context, HandsForm handsForm, ObjectNode sent) {
         Session session = context.session();
         AgendaPoint point = context.point();
-        ObjectNode accepted =
-                submission.accept(handsForm.schema(), sent, handsForm.initial(), null).data();
+        ObjectNode accepted = submission
+                .accept(handsForm.schema(), sent, handsForm.initial(), null)
+                .data();
         ShowOfHandsForm form = json.treeToValue(accepted, ShowOfHandsForm.class);
         Choice choice = choice(point);
         boolean choosing = choice != null;

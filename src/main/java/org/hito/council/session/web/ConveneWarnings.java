@@ -10,8 +10,8 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
-import org.hito.council.rule.VoteCall;
 import org.hito.council.rule.RuleMessage;
+import org.hito.council.rule.VoteCall;
 import org.hito.council.session.SessionAccess;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.web.DateFormatter;
@@ -36,7 +36,11 @@ class ConveneWarnings {
     private final MessageSource texts;
 
     ConveneWarnings(
-            SessionAccess access, Bodies bodies, CommunityCalendar calendar, DateFormatter dateFormatter, MessageSource texts) {
+            SessionAccess access,
+            Bodies bodies,
+            CommunityCalendar calendar,
+            DateFormatter dateFormatter,
+            MessageSource texts) {
         this.access = access;
         this.bodies = bodies;
         this.calendar = calendar;

@@ -86,7 +86,8 @@ class SessionFormPages {
 
     /** The page offers only the oldest waiting items, and no voting options for an advisory council. */
     private PreparedForm form(UUID body, @Nullable UUID agenda) {
-        PreparedForm form = matters.onPage(forms.form(ConveneSessionCommand.class, agenda == null ? body : agenda), "items");
+        PreparedForm form =
+                matters.onPage(forms.form(ConveneSessionCommand.class, agenda == null ? body : agenda), "items");
         if (!bodies.get(body).advisory()) {
             return form;
         }

@@ -61,7 +61,8 @@ class CorrectionPages {
             dossierCorrections.execute(initiative, form, data);
             flash.addFlashAttribute("notice", "creation.correction.done");
             flash.addFlashAttribute("noticeTone", "good");
-            return "redirect:" + dossier(initiative) + "#" + preparedForm.schema().id();
+            return "redirect:" + dossier(initiative) + "#"
+                    + preparedForm.schema().id();
         });
     }
 
@@ -100,8 +101,8 @@ class CorrectionPages {
                                 dossier(initiative),
                                 messages.getMessage("creation.dossier.title", null, LocaleContextHolder.getLocale())),
                         initiative)
-                .warning(data ->
-                        dossierCorrections.warnings(initiative, preparedForm.schema().id(), data))
+                .warning(data -> dossierCorrections.warnings(
+                        initiative, preparedForm.schema().id(), data))
                 .keepingDraftsAt(path + "/draft");
     }
 

@@ -1,7 +1,7 @@
 package org.hito.creation.importing.web;
-import io.swagger.v3.oas.annotations.media.Schema;
 
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
@@ -70,7 +70,8 @@ class InitiativeImportApi {
     }
 
     @GetMapping("/{id}/arrival")
-    @Operation(operationId = "arrival_arrival", 
+    @Operation(
+            operationId = "arrival_arrival",
             summary = "Read the earlier history of an initiative that was brought in",
             description = "Returns 404 for an initiative that began in Hito.")
     InitiativeImportJson arrival(@PathVariable String id) {

@@ -4,15 +4,15 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.hito.command.Commands;
 import org.hito.council.round.RoundList;
-import org.hito.creation.importing.InitiativeImport;
-import org.hito.creation.importing.InitiativeImportTable;
-import org.hito.creation.importing.InitiativeImportContext;
-import org.hito.creation.importing.RequestImportConfirmation;
 import org.hito.creation.importing.ContinuePhase;
 import org.hito.creation.importing.CorrectInitiativeImport;
-import org.hito.creation.importing.InitiativeNotImported;
 import org.hito.creation.importing.ImportedWorkbooks;
+import org.hito.creation.importing.InitiativeImport;
+import org.hito.creation.importing.InitiativeImportContext;
+import org.hito.creation.importing.InitiativeImportTable;
+import org.hito.creation.importing.InitiativeNotImported;
 import org.hito.creation.importing.RecordMinutes;
+import org.hito.creation.importing.RequestImportConfirmation;
 import org.hito.document.Documents;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
@@ -72,7 +72,9 @@ class InitiativeImportPages {
         model.addAttribute("arrival", initiativeImport);
         model.addAttribute(
                 "by",
-                people.find(initiativeImport.broughtBy()).map(PersonView::displayName).orElse(""));
+                people.find(initiativeImport.broughtBy())
+                        .map(PersonView::displayName)
+                        .orElse(""));
         model.addAttribute("launched", initiative.launchedOn());
         model.addAttribute(
                 "files",
@@ -94,7 +96,9 @@ class InitiativeImportPages {
         model.addAttribute("addsMinutes", commands.permits(RecordMinutes.class, subject));
         model.addAttribute("corrects", commands.permits(CorrectInitiativeImport.class, subject));
         model.addAttribute(
-                "late", initiativeImport.confirmation() == InitiativeImport.Confirmation.OPEN && ask.council(initiative) != null);
+                "late",
+                initiativeImport.confirmation() == InitiativeImport.Confirmation.OPEN
+                        && ask.council(initiative) != null);
         model.addAttribute("attachesStudy", commands.permits(ContinuePhase.class, subject));
         model.addAttribute(
                 "pastImports",

@@ -2,8 +2,8 @@ package org.hito.creation.step.process;
 
 import java.util.Map;
 import java.util.stream.Stream;
-import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.ActorKind;
+import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.TaskFacts;

@@ -39,7 +39,8 @@ record CalendarMonth(YearMonth month, List<String> weekdays, List<List<Day>> wee
         return month.atEndOfMonth().with(TemporalAdjusters.nextOrSame(DayOfWeek.SUNDAY));
     }
 
-    static CalendarMonth of(YearMonth month, List<CalendarItem> all, LocalDate today, Predicate<LocalDate> working, Locale language) {
+    static CalendarMonth of(
+            YearMonth month, List<CalendarItem> all, LocalDate today, Predicate<LocalDate> working, Locale language) {
         Map<LocalDate, List<CalendarItem>> byDay = all.stream().collect(groupingBy(CalendarItem::day));
         List<Day> days = first(month)
                 .datesUntil(last(month).plusDays(1))

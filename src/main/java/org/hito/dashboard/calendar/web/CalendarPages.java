@@ -41,7 +41,8 @@ class CalendarPages {
     private final CommunityCalendar calendar;
     private final WorkingDays workingDays;
 
-    CalendarPages(CalendarItems days, CalendarFeedTokens addresses, CommunityCalendar calendar, WorkingDays workingDays) {
+    CalendarPages(
+            CalendarItems days, CalendarFeedTokens addresses, CommunityCalendar calendar, WorkingDays workingDays) {
         this.days = days;
         this.addresses = addresses;
         this.calendar = calendar;
@@ -69,7 +70,9 @@ class CalendarPages {
         int most = day == null ? MOST : OF_DAY;
         // load one extra entry to detect a next page
         List<CalendarItem> found = days.between(
-                day == null ? CalendarMonth.first(shown) : day, day == null ? CalendarMonth.last(shown) : day, seen + most + 1);
+                day == null ? CalendarMonth.first(shown) : day,
+                day == null ? CalendarMonth.last(shown) : day,
+                seen + most + 1);
         model.addAttribute(
                 "shown",
                 CalendarMonth.of(

@@ -20,7 +20,8 @@ class DepartureSimulationApi {
     }
 
     @GetMapping("/api/initiatives/{id}/drill")
-    @Operation(operationId = "drill_of", 
+    @Operation(
+            operationId = "drill_of",
             summary = "Simulate an institution's departure from an initiative",
             description = "Also lists the institutions to choose from.")
     SimulateDeparture.Answer of(@PathVariable String id, @RequestParam(defaultValue = "") String institution) {

@@ -30,8 +30,7 @@ class AchievementApi {
             summary = "Read the sales, joint purchases, firms served and business base of a period",
             description = PERIOD)
     ReportAchievements achievements(
-            @ParameterObject InitiativeFilterParams filterParams,
-            @ParameterObject ReportPeriodParams periodParams) {
+            @ParameterObject InitiativeFilterParams filterParams, @ParameterObject ReportPeriodParams periodParams) {
         return achievements.of(filterParams.toFilter(), periodParams.toPeriod(calendar.today()));
     }
 }

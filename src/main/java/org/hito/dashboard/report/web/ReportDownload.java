@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Objects;
 import org.hito.dashboard.goal.GoalProgress;
 import org.hito.dashboard.goal.GoalReport;
-import org.hito.dashboard.report.ReportLoader;
 import org.hito.dashboard.report.Report;
+import org.hito.dashboard.report.ReportLoader;
 import org.hito.dashboard.report.ReportPdf;
 import org.hito.dashboard.report.ReportPeriod;
 import org.hito.dashboard.report.ReportProgress;
@@ -21,8 +21,8 @@ import org.hito.initiative.InitiativeFilterParams;
 import org.hito.initiative.InitiativeList.Filter;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.web.ExpensiveExport;
 import org.hito.platform.web.DateFormatter;
+import org.hito.platform.web.ExpensiveExport;
 import org.hito.platform.web.XlsxSheet;
 import org.jspecify.annotations.Nullable;
 import org.springdoc.core.annotations.ParameterObject;
@@ -76,10 +76,7 @@ class ReportDownload {
     @ApiResponse(
             responseCode = "200",
             description = "The report in the requested format",
-            content = {
-                @Content(mediaType = "application/pdf"),
-                @Content(mediaType = XlsxSheet.CONTENT_TYPE)
-            })
+            content = {@Content(mediaType = "application/pdf"), @Content(mediaType = XlsxSheet.CONTENT_TYPE)})
     ResponseEntity<byte[]> report(
             @RequestParam(defaultValue = "pdf") String format,
             @ParameterObject InitiativeFilterParams filterParams,

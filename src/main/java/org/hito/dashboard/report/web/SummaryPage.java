@@ -6,13 +6,13 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.hito.dashboard.timeline.Timeline;
 import org.hito.dashboard.goal.GoalReport;
-import org.hito.dashboard.report.ReportLoader;
 import org.hito.dashboard.report.IndicatorFigures;
 import org.hito.dashboard.report.PeriodChoices;
 import org.hito.dashboard.report.ReportAchievements;
+import org.hito.dashboard.report.ReportLoader;
 import org.hito.dashboard.report.ReportPeriod;
+import org.hito.dashboard.timeline.Timeline;
 import org.hito.initiative.InitiativeFilterParams;
 import org.hito.initiative.InitiativeList.Filter;
 import org.hito.operation.commentary.ReportComments;
@@ -99,8 +99,9 @@ class SummaryPage {
 
     private void addComments(ReportLoader.Preview preview, Model model) {
         List<ReportAchievements.Item> items = preview.achievements().initiatives();
-        Set<UUID> writable = comments.writable(
-                preview.summary().lines().stream().map(Timeline.Line::initiative).toList());
+        Set<UUID> writable = comments.writable(preview.summary().lines().stream()
+                .map(Timeline.Line::initiative)
+                .toList());
         model.addAttribute("writable", writable);
         model.addAttribute(
                 "commented", items.stream().filter(it -> it.comment() != null).toList());

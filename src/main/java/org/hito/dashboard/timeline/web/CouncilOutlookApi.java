@@ -1,17 +1,17 @@
 package org.hito.dashboard.timeline.web;
-import io.swagger.v3.oas.annotations.media.Schema;
 
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.hito.dashboard.timeline.UpcomingMatter;
 import org.hito.dashboard.timeline.CouncilOutlook;
 import org.hito.dashboard.timeline.CouncilOutlook.Council;
 import org.hito.dashboard.timeline.CouncilOutlook.Matter;
+import org.hito.dashboard.timeline.UpcomingMatter;
 import org.hito.dashboard.timeline.web.PortfolioApi.NamedJson;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -41,7 +41,11 @@ class CouncilOutlookApi {
     /** @param lacks the missing steps; empty if the matter only has to be submitted */
     @Schema(name = "ComingJson")
     record UpcomingMatterJson(
-            UpcomingMatter.Kind kind, String name, NamedJson initiative, @Nullable LocalDate due, List<MissingStepJson> lacks) {}
+            UpcomingMatter.Kind kind,
+            String name,
+            NamedJson initiative,
+            @Nullable LocalDate due,
+            List<MissingStepJson> lacks) {}
 
     /**
      * @param next the time of the next session, or null if none is convened
@@ -64,7 +68,9 @@ class CouncilOutlookApi {
     }
 
     @GetMapping("/api/portfolio/councils")
-    @Operation(operationId = "councilAhead_councils", summary = "List the ready and upcoming council items of your initiatives")
+    @Operation(
+            operationId = "councilAhead_councils",
+            summary = "List the ready and upcoming council items of your initiatives")
     List<CouncilOutlookJson> councils() {
         return ahead.mine().stream().map(CouncilOutlookApi::json).toList();
     }

@@ -42,9 +42,7 @@ class TimelinePage {
 
     @GetMapping("/cockpit")
     String cockpit(
-            InitiativeFilterParams filterParams,
-            @RequestParam(required = false) @Nullable String after,
-            Model model) {
+            InitiativeFilterParams filterParams, @RequestParam(required = false) @Nullable String after, Model model) {
         Filter filter = filterParams.toFilter();
         PageOf<Line> page = timeline.page(filter, after, PageLimit.DEFAULT, WAITING);
         List<Line> lines = page.items().stream().sorted(LATEST_FIRST).toList();

@@ -2,8 +2,8 @@ package org.hito.firms.commitment.web;
 
 import io.swagger.v3.oas.annotations.Operation;
 import java.util.UUID;
-import org.hito.firms.commitment.Commitments;
 import org.hito.firms.commitment.CommitmentWithResult;
+import org.hito.firms.commitment.Commitments;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;

@@ -1,10 +1,10 @@
 package org.hito.firms.deal.web;
 
 import org.hito.command.Commands;
+import org.hito.firms.deal.Counterparty;
 import org.hito.firms.deal.Deal;
 import org.hito.firms.deal.DealChannel;
 import org.hito.firms.deal.Deals;
-import org.hito.firms.deal.Counterparty;
 import org.hito.firms.deal.RecordDirectDeal;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;

@@ -45,7 +45,8 @@ class FirmEventApi {
     }
 
     @GetMapping("/api/initiatives/{id}/encounters/results")
-    @Operation(operationId = "encounter_results", 
+    @Operation(
+            operationId = "encounter_results",
             summary = "Summarise the results of an initiative's encounters",
             description = "`by` is YEAR, ENCOUNTER or FIRM.")
     PageOf<FirmEventResults.Row> results(@PathVariable String id, @RequestParam(required = false) @Nullable String by) {

@@ -21,7 +21,9 @@ class FirmEventChangeApi {
     }
 
     @GetMapping("/api/encounters/{id}/changes")
-    @Operation(operationId = "encounterChange_changes", summary = "List the changes to an encounter, its contacts and its sales")
+    @Operation(
+            operationId = "encounterChange_changes",
+            summary = "List the changes to an encounter, its contacts and its sales")
     PageOf<FirmEventChange> changes(@PathVariable String id) {
         return new PageOf<>(changes.of(firmEvents.get(FirmEventApi.of(id)).id()), null);
     }

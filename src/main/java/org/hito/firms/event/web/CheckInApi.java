@@ -2,8 +2,8 @@ package org.hito.firms.event.web;
 
 import io.swagger.v3.oas.annotations.Operation;
 import java.util.UUID;
-import org.hito.firms.event.FirmEvents;
 import org.hito.firms.event.CheckInGuests;
+import org.hito.firms.event.FirmEvents;
 import org.hito.platform.Ids;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;

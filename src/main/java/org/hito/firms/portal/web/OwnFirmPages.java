@@ -11,13 +11,13 @@ import org.hito.firms.directory.OwnDirectory;
 import org.hito.firms.portal.AnswerOwnQuestion;
 import org.hito.firms.portal.OwnFirm;
 import org.hito.firms.portal.StateOwnNeed;
-import org.hito.firms.question.FirmQuestionKind;
-import org.hito.firms.question.FirmQuestionType.ContextLine;
 import org.hito.firms.question.FirmAnswerLinks.OpenedQuestion;
 import org.hito.firms.question.FirmQuestion;
+import org.hito.firms.question.FirmQuestionKind;
+import org.hito.firms.question.FirmQuestionType.ContextLine;
 import org.hito.form.FieldError;
-import org.hito.form.HtmlFormDecoder;
 import org.hito.form.FormInvalid;
+import org.hito.form.HtmlFormDecoder;
 import org.hito.identity.OpenToFirms;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
@@ -172,11 +172,17 @@ class OwnFirmPages {
                     flash);
         } catch (FormInvalid invalid) {
             response.setStatus(HttpStatus.UNPROCESSABLE_CONTENT.value());
-            return showQuestionForm(openedQuestion, preparedForm, typedData(preparedForm, typed), invalid.fieldErrors(), model);
+            return showQuestionForm(
+                    openedQuestion, preparedForm, typedData(preparedForm, typed), invalid.fieldErrors(), model);
         }
     }
 
-    private String showQuestionForm(OpenedQuestion openedQuestion, PreparedForm preparedForm, ObjectNode data, List<FieldError> errors, Model model) {
+    private String showQuestionForm(
+            OpenedQuestion openedQuestion,
+            PreparedForm preparedForm,
+            ObjectNode data,
+            List<FieldError> errors,
+            Model model) {
         FirmQuestion question = openedQuestion.question();
         model.addAttribute("about", question.about().name());
         model.addAttribute("told", openedQuestion.told());
@@ -200,7 +206,8 @@ class OwnFirmPages {
         return HtmlFormDecoder.edit(preparedForm.schema(), typed, preparedForm.initial());
     }
 
-    private String form(String initiative, PreparedForm preparedForm, ObjectNode data, List<FieldError> errors, Model model) {
+    private String form(
+            String initiative, PreparedForm preparedForm, ObjectNode data, List<FieldError> errors, Model model) {
         model.addAttribute("organisation", firm.get());
         model.addAttribute("initiative", initiative);
         model.addAttribute("form", browser.view(preparedForm, data, errors, null, LocaleContextHolder.getLocale()));

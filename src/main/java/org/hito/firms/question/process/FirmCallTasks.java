@@ -9,9 +9,9 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.hito.firms.question.FirmQuestionTypes;
 import org.hito.firms.question.FirmCalls;
 import org.hito.firms.question.FirmQuestion;
+import org.hito.firms.question.FirmQuestionTypes;
 import org.hito.firms.question.FirmQuestions;
 import org.hito.organisation.contact.ContactMail;
 import org.hito.organisation.contact.ReachableContacts;
@@ -110,7 +110,10 @@ class FirmCallTasks implements TaskScopes, TaskSubjects, TaskAside {
                 text("business.call.contacts"),
                 "/actors/" + it.firm().id()));
         lines.add(new Line(mailStatus(it), text("business.call.mails"), null));
-        asks.of(it).context(it).forEach(contextLine -> lines.add(new Line(contextLine.text(), contextLine.title(), contextLine.path())));
+        asks.of(it)
+                .context(it)
+                .forEach(contextLine ->
+                        lines.add(new Line(contextLine.text(), contextLine.title(), contextLine.path())));
         return List.of(new Section(text("business.call.about"), true, lines));
     }
 

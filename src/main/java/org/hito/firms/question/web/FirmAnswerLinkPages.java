@@ -6,8 +6,8 @@ import org.hito.command.NotACommand;
 import org.hito.firms.question.FirmAnswerLinks;
 import org.hito.firms.question.FirmAnswerLinks.OpenedQuestion;
 import org.hito.form.FieldError;
-import org.hito.form.HtmlFormDecoder;
 import org.hito.form.FormInvalid;
+import org.hito.form.HtmlFormDecoder;
 import org.hito.initiative.Initiatives;
 import org.hito.workflow.task.TaskBrowserForm;
 import org.hito.workflow.task.TaskForms.PreparedForm;
@@ -106,7 +106,8 @@ class FirmAnswerLinkPages {
         model.addAttribute("question", openedQuestion.question());
         model.addAttribute("writtenTo", links.contactStillConsents(openedQuestion.question()));
         model.addAttribute(
-                "initiative", initiatives.get(openedQuestion.question().initiative()).name());
+                "initiative",
+                initiatives.get(openedQuestion.question().initiative()).name());
         model.addAttribute("form", browser.view(preparedForm, data, errors, null, LocaleContextHolder.getLocale()));
         return PAGE;
     }

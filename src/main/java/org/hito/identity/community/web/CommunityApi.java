@@ -5,8 +5,8 @@ import java.io.IOException;
 import java.util.List;
 import org.hito.command.NotACommand;
 import org.hito.identity.community.CommunitySettingQueries;
-import org.hito.identity.community.SetupChecklist;
 import org.hito.identity.community.Logos;
+import org.hito.identity.community.SetupChecklist;
 import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -31,7 +31,8 @@ class CommunityApi {
     }
 
     /** @param changes the last ones, newest first */
-    record CommunitySettingsJson(List<CommunitySettingQueries.SettingView> settings, List<CommunitySettingQueries.SettingChange> changes) {}
+    record CommunitySettingsJson(
+            List<CommunitySettingQueries.SettingView> settings, List<CommunitySettingQueries.SettingChange> changes) {}
 
     @GetMapping
     @Operation(summary = "Read the community's settings and their history")

@@ -13,12 +13,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.command.EditField;
 import org.hito.command.NotACommand;
-import org.hito.identity.community.CommunitySettingQueries;
 import org.hito.identity.community.CommunitySetting;
 import org.hito.identity.community.CommunitySetting.SettingChoice;
 import org.hito.identity.community.CommunitySettingEditor;
-import org.hito.identity.community.Logos;
+import org.hito.identity.community.CommunitySettingQueries;
 import org.hito.identity.community.InvalidSettings;
+import org.hito.identity.community.Logos;
 import org.hito.platform.BadInput;
 import org.hito.platform.Colour;
 import org.hito.platform.CommunityProfile;
@@ -50,7 +50,12 @@ class CommunityPages {
     private final MessageSource texts;
     private final SettingsForm form;
 
-    CommunityPages(CommunitySettingQueries communitySettingQueries, CommunitySettingEditor decisions, Logos logos, MessageSource texts, SettingsForm form) {
+    CommunityPages(
+            CommunitySettingQueries communitySettingQueries,
+            CommunitySettingEditor decisions,
+            Logos logos,
+            MessageSource texts,
+            SettingsForm form) {
         this.communitySettingQueries = communitySettingQueries;
         this.decisions = decisions;
         this.logos = logos;
@@ -66,8 +71,9 @@ class CommunityPages {
 
         private SettingFormatter(Locale language, List<CommunitySettingQueries.SettingView> settled) {
             this.language = language;
-            this.choices =
-                    settled.stream().collect(Collectors.toMap(CommunitySettingQueries.SettingView::name, CommunitySettingQueries.SettingView::choices));
+            this.choices = settled.stream()
+                    .collect(Collectors.toMap(
+                            CommunitySettingQueries.SettingView::name, CommunitySettingQueries.SettingView::choices));
         }
 
         /** Describes a change, e.g. "Compuertas entre dos: de «No» a «Sí»". For an image, it says only that it changed. */
@@ -138,7 +144,8 @@ class CommunityPages {
         List<CommunitySettingQueries.SettingView> settled = communitySettingQueries.currentSettings();
         Map<String, List<CommunitySettingQueries.SettingView>> parts = settled.stream()
                 .sorted(Comparator.comparing(CommunitySettingQueries.SettingView::part))
-                .collect(Collectors.groupingBy(CommunitySettingQueries.SettingView::section, LinkedHashMap::new, Collectors.toList()));
+                .collect(Collectors.groupingBy(
+                        CommunitySettingQueries.SettingView::section, LinkedHashMap::new, Collectors.toList()));
         return new ModelAndView("identity/community")
                 .addObject("parts", parts)
                 .addObject("typed", typed)
@@ -171,7 +178,8 @@ class CommunityPages {
             values.put(CommunityProfile.LOGO, "");
         }
         try {
-            form.save(values, refusedPicture, grounds, () -> fields(language, communitySettingQueries.currentSettings()));
+            form.save(
+                    values, refusedPicture, grounds, () -> fields(language, communitySettingQueries.currentSettings()));
         } catch (InvalidSettings refused) {
             Map<String, String> wrong = refused.errorsBySetting().entrySet().stream()
                     .collect(Collectors.toMap(Map.Entry::getKey, it -> errorText(it.getValue(), language)));

@@ -1,15 +1,15 @@
 package org.hito.identity.invitation.web;
-import io.swagger.v3.oas.annotations.media.Schema;
 
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.Objects;
 import java.util.UUID;
 import org.hito.command.NotACommand;
 import org.hito.identity.OpenToFirms;
 import org.hito.identity.PersonView;
+import org.hito.identity.invitation.AcceptInvitation;
 import org.hito.identity.invitation.Invitation;
 import org.hito.identity.invitation.PersonInvitations;
-import org.hito.identity.invitation.AcceptInvitation;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.platform.Secret;

@@ -12,11 +12,11 @@ import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.identity.invitation.Invitation;
 import org.hito.identity.invitation.InvitePerson;
-import org.hito.identity.invitation.SameNameFinder;
 import org.hito.identity.invitation.PersonInvitations;
-import org.hito.identity.invitation.PersonInvitations.NewInvitation;
 import org.hito.identity.invitation.PersonInvitations.IssuedInvitation;
+import org.hito.identity.invitation.PersonInvitations.NewInvitation;
 import org.hito.identity.invitation.RenewPersonInvitation;
+import org.hito.identity.invitation.SameNameFinder;
 import org.hito.identity.web.FormErrorPage;
 import org.hito.platform.list.Column;
 import org.hito.platform.list.Lists;
@@ -51,7 +51,12 @@ class InvitationPages {
     private final Commands commands;
     private final Lists lists;
 
-    InvitationPages(PersonInvitations invitations, SameNameFinder sameNameFinder, People people, Commands commands, Lists lists) {
+    InvitationPages(
+            PersonInvitations invitations,
+            SameNameFinder sameNameFinder,
+            People people,
+            Commands commands,
+            Lists lists) {
         this.invitations = invitations;
         this.sameNameFinder = sameNameFinder;
         this.people = people;
@@ -148,7 +153,8 @@ class InvitationPages {
             Model model,
             RedirectAttributes redirect) {
         return showResult(
-                commands.run(RenewPersonInvitation.class, Target.of(id), new RenewPersonInvitation.RenewalRequest(byHand)),
+                commands.run(
+                        RenewPersonInvitation.class, Target.of(id), new RenewPersonInvitation.RenewalRequest(byHand)),
                 model,
                 redirect);
     }

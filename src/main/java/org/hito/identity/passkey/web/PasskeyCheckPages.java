@@ -36,7 +36,9 @@ class PasskeyCheckPages {
     @GetMapping
     ModelAndView show(@RequestParam @Nullable String to, HttpServletRequest request) {
         ModelAndView page = new ModelAndView("identity/passkey-check", "to", ReturnPath.checked(to));
-        return checks.isOffered(IdentityCheck.PASSKEY) ? forms.withRequestOptions(page, people.current(), request) : page;
+        return checks.isOffered(IdentityCheck.PASSKEY)
+                ? forms.withRequestOptions(page, people.current(), request)
+                : page;
     }
 
     @PostMapping

@@ -4,8 +4,8 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
 import org.hito.identity.NewCredentials;
 import org.hito.identity.OpenToFirms;
-import org.hito.identity.provider.MyAccounts;
 import org.hito.identity.provider.IdentityProviders;
+import org.hito.identity.provider.MyAccounts;
 import org.hito.platform.CurrentUser;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -44,7 +44,8 @@ class MyAccountPages {
                 .confirmation(MyAccounts.PAGE)
                 .filter(it -> !identityProviders.names().isEmpty());
         model.addAttribute("identityConfirmation", confirmation.orElse(null));
-        model.addAttribute("ways", confirmation.isPresent() ? List.of() : joining.providerLinks(currentUser.person(), request));
+        model.addAttribute(
+                "ways", confirmation.isPresent() ? List.of() : joining.providerLinks(currentUser.person(), request));
         return "identity/my-accounts";
     }
 }

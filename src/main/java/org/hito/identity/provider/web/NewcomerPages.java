@@ -47,7 +47,9 @@ class NewcomerPages {
                     "letIn", commands.run(AdmitNewcomer.class, Target.of(id), new AdmitNewcomer.GivenRoles(roles)));
             return new ModelAndView("redirect:/newcomers");
         } catch (InvalidAccountData refused) {
-            return filled(FormErrorPage.page(PAGE, refused)).addObject("asked", id).addObject("given", roles);
+            return filled(FormErrorPage.page(PAGE, refused))
+                    .addObject("asked", id)
+                    .addObject("given", roles);
         }
     }
 

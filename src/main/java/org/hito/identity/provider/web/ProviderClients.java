@@ -27,7 +27,8 @@ class ProviderClients {
 
     /** @param checked reports missing settings before Spring fails on them */
     @Bean
-    ClientRegistrationRepository clientRegistrationRepository(IdentityProviders checked, OAuth2ClientProperties settings) {
+    ClientRegistrationRepository clientRegistrationRepository(
+            IdentityProviders checked, OAuth2ClientProperties settings) {
         return new LazyClientRegistrations(settings);
     }
 

@@ -71,18 +71,22 @@ class InitiativeImportUploadPages {
     @PostMapping(path = "/api/initiatives/brought-in/file", consumes = MediaType.MULTIPART_FORM_DATA_VALUE)
     @NotACommand(NotACommand.Reason.UPLOAD)
     @ResponseBody
-    @Operation(operationId = "arrivalSheet_preview", 
+    @Operation(
+            operationId = "arrivalSheet_preview",
             summary = "Preview the import of an existing initiative from spreadsheets",
             description =
                     "Returns data for the form `bring-in-initiative` and any problems. Changes nothing. To import projects,"
                             + " indicators, plans and money too, use `/api/workbook-imports`.")
-    ParsedSheets preview(@RequestParam List<MultipartFile> file, @ParameterObject @ModelAttribute ImportOptions options) {
+    ParsedSheets preview(
+            @RequestParam List<MultipartFile> file, @ParameterObject @ModelAttribute ImportOptions options) {
         return importer.read(imports.read(importer.authorisedFormSchema(), UploadedFile.of(file), options.toAnswers()));
     }
 
     @TodayOnly
     @GetMapping({"/initiatives/brought-in/template.xlsx", "/api/initiatives/brought-in/template.xlsx"})
-    @Operation(operationId = "arrivalSheet_template", summary = "Download the workbook template for an existing initiative")
+    @Operation(
+            operationId = "arrivalSheet_template",
+            summary = "Download the workbook template for an existing initiative")
     void template(HttpServletResponse response) throws IOException {
         forms.form(ImportInitiativeCommand.class, null);
         response.setContentType(WORKBOOK);

@@ -12,10 +12,10 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.operation.continuity.AddBacking;
 import org.hito.operation.continuity.Backing;
-import org.hito.operation.continuity.PrepareBackingEnd;
+import org.hito.operation.continuity.BackingPreparationRequest;
 import org.hito.operation.continuity.BackingPreparations;
 import org.hito.operation.continuity.BackingRequest;
-import org.hito.operation.continuity.BackingPreparationRequest;
+import org.hito.operation.continuity.PrepareBackingEnd;
 import org.hito.platform.Ids;
 import org.hito.platform.InvalidData;
 import org.jspecify.annotations.Nullable;
@@ -89,7 +89,9 @@ class ContinuityPages {
                 model,
                 flash,
                 it -> commands.run(
-                        PrepareBackingEnd.class, it.with("backing", of), new BackingPreparationRequest(prepared, null)));
+                        PrepareBackingEnd.class,
+                        it.with("backing", of),
+                        new BackingPreparationRequest(prepared, null)));
     }
 
     private String done(

@@ -25,13 +25,14 @@ class FoundCouncilDelegate implements JavaDelegate {
     @Override
     public void execute(DelegateExecution execution) {
         String founding = execution.getProcessBusinessKey();
-        List<NamedAdviser> named = submittedFoundingForms.newest(founding, "name-advisers", NameAdvisersForm.class).seats().stream()
-                .filter(it -> !it.firm().equals(LATER))
-                .map(it -> new NamedAdviser(
-                        UUID.fromString(it.firm()),
-                        it.holder().equals(LATER) ? null : UUID.fromString(it.holder()),
-                        it.post()))
-                .toList();
+        List<NamedAdviser> named =
+                submittedFoundingForms.newest(founding, "name-advisers", NameAdvisersForm.class).seats().stream()
+                        .filter(it -> !it.firm().equals(LATER))
+                        .map(it -> new NamedAdviser(
+                                UUID.fromString(it.firm()),
+                                it.holder().equals(LATER) ? null : UUID.fromString(it.holder()),
+                                it.post()))
+                        .toList();
         found.foundCouncil(UUID.fromString(founding), named);
     }
 }

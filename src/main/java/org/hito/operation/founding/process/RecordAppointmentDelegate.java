@@ -21,7 +21,8 @@ class RecordAppointmentDelegate implements JavaDelegate {
     @Override
     public void execute(DelegateExecution execution) {
         String founding = execution.getProcessBusinessKey();
-        AppointDirectorForm term = submittedFoundingForms.newest(founding, "appoint-director", AppointDirectorForm.class);
+        AppointDirectorForm term =
+                submittedFoundingForms.newest(founding, "appoint-director", AppointDirectorForm.class);
         found.appointDirector(UUID.fromString(founding), term.profile(), term.since(), term.until());
     }
 }

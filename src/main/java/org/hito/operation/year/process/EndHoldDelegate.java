@@ -23,6 +23,7 @@ class EndHoldDelegate implements JavaDelegate {
     @Override
     public void execute(DelegateExecution execution) {
         UUID year = UUID.fromString(execution.getProcessBusinessKey());
-        events.publishEvent(new InitiativeHoldExpired(operatingYearRepository.get(year).initiative()));
+        events.publishEvent(
+                new InitiativeHoldExpired(operatingYearRepository.get(year).initiative()));
     }
 }

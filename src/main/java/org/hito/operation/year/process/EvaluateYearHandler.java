@@ -25,7 +25,11 @@ class EvaluateYearHandler implements FormHandler<EvaluateYearForm> {
     private final JsonMapper json;
 
     EvaluateYearHandler(
-            OperatingYearRepository operatingYearRepository, EvaluationDesigns designs, EvaluationDesignFormatter words, MessageSource messages, JsonMapper json) {
+            OperatingYearRepository operatingYearRepository,
+            EvaluationDesigns designs,
+            EvaluationDesignFormatter words,
+            MessageSource messages,
+            JsonMapper json) {
         this.operatingYearRepository = operatingYearRepository;
         this.designs = designs;
         this.words = words;

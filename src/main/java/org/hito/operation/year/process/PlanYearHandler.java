@@ -14,10 +14,10 @@ import java.util.stream.IntStream;
 import org.hito.form.FieldError;
 import org.hito.operation.plan.ActionDependencies;
 import org.hito.operation.plan.YearAction;
-import org.hito.operation.year.PlanDraft;
-import org.hito.operation.year.YearLifecycle;
 import org.hito.operation.year.OperatingYear;
 import org.hito.operation.year.OperatingYearRepository;
+import org.hito.operation.year.PlanDraft;
+import org.hito.operation.year.YearLifecycle;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.FormPrefill;
@@ -40,7 +40,8 @@ class PlanYearHandler implements FormHandler<PlanYearForm> {
     private final YearLifecycle work;
     private final JsonMapper json;
 
-    PlanYearHandler(OperatingYearRepository operatingYearRepository, PlanDraft draft, YearLifecycle work, JsonMapper json) {
+    PlanYearHandler(
+            OperatingYearRepository operatingYearRepository, PlanDraft draft, YearLifecycle work, JsonMapper json) {
         this.operatingYearRepository = operatingYearRepository;
         this.draft = draft;
         this.work = work;

@@ -9,9 +9,9 @@ import org.hito.form.FieldError;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.plan.YearActions;
 import org.hito.operation.year.ActionBaselines;
-import org.hito.operation.year.YearLifecycle;
 import org.hito.operation.year.OperatingYear;
 import org.hito.operation.year.OperatingYearRepository;
+import org.hito.operation.year.YearLifecycle;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.FormPrefill;
@@ -32,7 +32,12 @@ class ReportQuarterHandler implements FormHandler<ReportQuarterForm> {
     private final YearLifecycle work;
     private final JsonMapper json;
 
-    ReportQuarterHandler(OperatingYearRepository operatingYearRepository, YearActions actions, ActionBaselines start, YearLifecycle work, JsonMapper json) {
+    ReportQuarterHandler(
+            OperatingYearRepository operatingYearRepository,
+            YearActions actions,
+            ActionBaselines start,
+            YearLifecycle work,
+            JsonMapper json) {
         this.operatingYearRepository = operatingYearRepository;
         this.actions = actions;
         this.start = start;

@@ -2,8 +2,8 @@ package org.hito.operation.year.process;
 
 import java.util.Map;
 import java.util.UUID;
-import org.hito.operation.year.YearSubmissions;
 import org.hito.operation.year.ReportDraft;
+import org.hito.operation.year.YearSubmissions;
 import org.hito.workflow.task.FormEntries;
 import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.FormPrefill;

@@ -3,10 +3,10 @@ package org.hito.operation.year.process;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.operation.year.SustainabilityFactor;
-import org.hito.operation.year.ReadYear;
-import org.hito.operation.year.YearView;
 import org.hito.operation.year.OperatingYearRepository;
+import org.hito.operation.year.ReadYear;
+import org.hito.operation.year.SustainabilityFactor;
+import org.hito.operation.year.YearView;
 import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.TaskFacts;
@@ -26,7 +26,8 @@ class ReviewFactorsHandler implements FormHandler<ReviewFactorsForm> {
     private final MessageSource messages;
     private final JsonMapper json;
 
-    ReviewFactorsHandler(OperatingYearRepository operatingYearRepository, ReadYear read, MessageSource messages, JsonMapper json) {
+    ReviewFactorsHandler(
+            OperatingYearRepository operatingYearRepository, ReadYear read, MessageSource messages, JsonMapper json) {
         this.operatingYearRepository = operatingYearRepository;
         this.read = read;
         this.messages = messages;
@@ -36,7 +37,8 @@ class ReviewFactorsHandler implements FormHandler<ReviewFactorsForm> {
     /** Shows last year's rating beside each factor, so that changes are visible. */
     @Override
     public FormPrefill prefill(TaskFacts task) {
-        List<YearView.FactorRating> before = operatingYearRepository.before(operatingYearRepository.get(UUID.fromString(task.businessKey())))
+        List<YearView.FactorRating> before = operatingYearRepository
+                .before(operatingYearRepository.get(UUID.fromString(task.businessKey())))
                 .map(read::factors)
                 .orElse(List.of());
         ObjectNode data = json.createObjectNode();

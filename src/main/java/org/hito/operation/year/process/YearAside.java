@@ -7,8 +7,8 @@ import org.hito.operation.plan.YearActions;
 import org.hito.operation.year.ActionBaselines;
 import org.hito.operation.year.IndicatorSummaries;
 import org.hito.operation.year.OperatingYear;
-import org.hito.operation.year.YearModel;
 import org.hito.operation.year.OperatingYearRepository;
+import org.hito.operation.year.YearModel;
 import org.hito.results.comparison.CompareFirms;
 import org.hito.results.comparison.FirmComparisonTexts;
 import org.hito.results.design.EvaluationDesigns;
@@ -60,8 +60,8 @@ class YearAside implements TaskAside {
         }
         OperatingYear operatingYear = operatingYearRepository.get(UUID.fromString(task.businessKey()));
         List<Line> said = new ArrayList<>();
-        operatingYearRepository.lastRemarks(operatingYear)
-                .ifPresent(remarks -> remarks.lines().forEach(line -> said.add(new Line(line, null, null))));
+        operatingYearRepository.lastRemarks(operatingYear).ifPresent(remarks -> remarks.lines()
+                .forEach(line -> said.add(new Line(line, null, null))));
         List<Section> beside = new ArrayList<>();
         if (EVALUATION.equals(task.form())) {
             beside.add(designed(operatingYear));
@@ -87,7 +87,9 @@ class YearAside implements TaskAside {
                         text("operation.aside.years"),
                         true,
                         List.of(new Line(
-                                text("operation.aside.read"), null, "/initiatives/" + operatingYear.initiative() + "/years")))));
+                                text("operation.aside.read"),
+                                null,
+                                "/initiatives/" + operatingYear.initiative() + "/years")))));
         return beside;
     }
 
@@ -102,7 +104,8 @@ class YearAside implements TaskAside {
 
     /** Shows how participating firms compare with others, and how reliable that is. */
     private Section compared(OperatingYear operatingYear) {
-        String path = "/initiatives/" + operatingYear.initiative() + "/results/comparison?year=" + operatingYear.number();
+        String path =
+                "/initiatives/" + operatingYear.initiative() + "/results/comparison?year=" + operatingYear.number();
         List<Line> lines = new ArrayList<>(compare.of(operatingYear.initiative(), operatingYear.number()).stream()
                 .map(it -> new Line(it.name(), words.said(it) + " " + words.trust(it), path))
                 .toList());

@@ -18,7 +18,8 @@ public class YearHeldUntil implements ModelBean {
     private final Initiatives initiatives;
     private final CommunityCalendar calendar;
 
-    YearHeldUntil(OperatingYearRepository operatingYearRepository, Initiatives initiatives, CommunityCalendar calendar) {
+    YearHeldUntil(
+            OperatingYearRepository operatingYearRepository, Initiatives initiatives, CommunityCalendar calendar) {
         this.operatingYearRepository = operatingYearRepository;
         this.initiatives = initiatives;
         this.calendar = calendar;
@@ -26,7 +27,8 @@ public class YearHeldUntil implements ModelBean {
 
     public Date of(DelegateExecution execution) {
         UUID year = UUID.fromString(execution.getProcessBusinessKey());
-        LocalDate until = initiatives.get(operatingYearRepository.get(year).initiative()).heldUntil();
+        LocalDate until =
+                initiatives.get(operatingYearRepository.get(year).initiative()).heldUntil();
         return Date.from(until == null ? CommunityCalendar.NEVER : calendar.startOf(until));
     }
 }

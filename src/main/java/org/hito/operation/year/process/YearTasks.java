@@ -11,11 +11,11 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.initiative.TeamRole;
-import org.hito.operation.year.ReportingPeriod;
 import org.hito.operation.year.OperatingYear;
+import org.hito.operation.year.OperatingYearRepository;
+import org.hito.operation.year.ReportingPeriod;
 import org.hito.operation.year.YearDueDates;
 import org.hito.operation.year.YearModel;
-import org.hito.operation.year.OperatingYearRepository;
 import org.hito.workflow.task.FormEntries;
 import org.hito.workflow.task.TaskRow;
 import org.hito.workflow.task.TaskScope;
@@ -37,7 +37,11 @@ class YearTasks implements TaskScopes, TaskSubjects {
     private final FormEntries entries;
     private final MessageSource texts;
 
-    YearTasks(OperatingYearRepository operatingYearRepository, YearDueDates days, FormEntries entries, MessageSource texts) {
+    YearTasks(
+            OperatingYearRepository operatingYearRepository,
+            YearDueDates days,
+            FormEntries entries,
+            MessageSource texts) {
         this.operatingYearRepository = operatingYearRepository;
         this.days = days;
         this.entries = entries;
@@ -70,13 +74,17 @@ class YearTasks implements TaskScopes, TaskSubjects {
         List<TaskRow> reports =
                 tasks.stream().filter(it -> it.form().equals(REPORT)).toList();
         if (!reports.isEmpty()) {
-            Map<UUID, OperatingYear> known = operatingYearRepository
-                    .all(reports.stream().map(YearTasks::year).distinct().toList())
-                    .stream()
-                    .collect(Collectors.toMap(OperatingYear::id, it -> it));
+            Map<UUID, OperatingYear> known =
+                    operatingYearRepository
+                            .all(reports.stream()
+                                    .map(YearTasks::year)
+                                    .distinct()
+                                    .toList())
+                            .stream()
+                            .collect(Collectors.toMap(OperatingYear::id, it -> it));
             Map<String, Integer> before = reported(reports);
-            reports.forEach(
-                    it -> told.put(it.id(), periodLabel(Objects.requireNonNull(known.get(year(it))), before.get(it.id()))));
+            reports.forEach(it ->
+                    told.put(it.id(), periodLabel(Objects.requireNonNull(known.get(year(it))), before.get(it.id()))));
         }
         return told;
     }
@@ -104,7 +112,8 @@ class YearTasks implements TaskScopes, TaskSubjects {
         ReportingPeriod period = before == null ? operatingYear.nextPeriod() : operatingYear.period(before);
         return texts.getMessage(
                 "operation.period.of",
-                new Object[] {texts.getMessage(period.textKey(), null, language), String.valueOf(operatingYear.number())},
+                new Object[] {texts.getMessage(period.textKey(), null, language), String.valueOf(operatingYear.number())
+                },
                 language);
     }
 }

@@ -6,10 +6,10 @@ import java.util.Optional;
 import org.hito.command.NotACommand;
 import org.hito.form.FormInvalid;
 import org.hito.initiative.Initiatives;
-import org.hito.operation.year.ActionLinks;
 import org.hito.operation.year.ActionBaselines;
-import org.hito.operation.year.ProgressRules;
+import org.hito.operation.year.ActionLinks;
 import org.hito.operation.year.ActionProgressRequest;
+import org.hito.operation.year.ProgressRules;
 import org.hito.operation.year.UnfinishedPredecessors;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.InvalidData;
@@ -89,7 +89,11 @@ class ActionOwnerPages {
     }
 
     private String show(
-            String secret, ActionLinks.LinkedAction linkedAction, ActionProgressRequest sent, HttpServletResponse response, Model model) {
+            String secret,
+            ActionLinks.LinkedAction linkedAction,
+            ActionProgressRequest sent,
+            HttpServletResponse response,
+            Model model) {
         response.setHeader("Cache-Control", "no-store");
         response.setHeader("X-Robots-Tag", "noindex");
         response.setHeader("Referrer-Policy", "no-referrer");
@@ -99,14 +103,15 @@ class ActionOwnerPages {
                 "initiative", initiatives.get(linkedAction.year().initiative()).name());
         model.addAttribute(
                 "missing",
-                Optional.ofNullable(
-                                start.missing(linkedAction.year(), linkedAction.action()).orElse(null))
+                Optional.ofNullable(start.missing(linkedAction.year(), linkedAction.action())
+                                .orElse(null))
                         .map(ActionBaselines.MissingBaseline::indicator)
                         .orElse(null));
         model.addAttribute(
                 "awaited",
                 linkedAction.action().ahead()
-                        ? waiting.awaited(linkedAction.year(), linkedAction.action().id())
+                        ? waiting.awaited(
+                                linkedAction.year(), linkedAction.action().id())
                         : List.of());
         model.addAttribute("late", linkedAction.action().late(calendar.today()));
         model.addAttribute("sent", sent);

@@ -14,10 +14,10 @@ import org.hito.initiative.DelaySplit;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.year.ActionAccess;
-import org.hito.operation.year.PlannedAction;
 import org.hito.operation.year.ActionProgressRequest;
-import org.hito.operation.year.ReportActionProgress;
 import org.hito.operation.year.OperatingYear;
+import org.hito.operation.year.PlannedAction;
+import org.hito.operation.year.ReportActionProgress;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
 import org.hito.platform.InvalidData;
@@ -99,7 +99,8 @@ class ActionPages {
             model.addAttribute("earlierMoves", moves(subject));
             return PAGE;
         }
-        return show(subject, new ActionProgressRequest(subject.action().progress(), null, null, true, null, null), model);
+        return show(
+                subject, new ActionProgressRequest(subject.action().progress(), null, null, true, null, null), model);
     }
 
     @PostMapping
@@ -150,8 +151,8 @@ class ActionPages {
         PlannedAction subject = find(actionPath);
         model.addAttribute("previewing", true);
         try {
-            List<ActionPreview.MovedAction> moves = ActionPreview.of(
-                            tell.preview(subject, new ActionProgressRequest(progress, note, end, following, null, null)))
+            List<ActionPreview.MovedAction> moves = ActionPreview.of(tell.preview(
+                            subject, new ActionProgressRequest(progress, note, end, following, null, null)))
                     .moves();
             model.addAttribute("moves", moves);
             moves.stream()

@@ -8,11 +8,11 @@ import org.hito.command.NotACommand;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.plan.YearActions;
 import org.hito.operation.year.ActionAccess;
-import org.hito.operation.year.ReadYear;
 import org.hito.operation.year.ActionProgressRequest;
+import org.hito.operation.year.OperatingYear;
+import org.hito.operation.year.ReadYear;
 import org.hito.operation.year.ReportActionProgress;
 import org.hito.operation.year.VisibleYears;
-import org.hito.operation.year.OperatingYear;
 import org.hito.operation.year.YearView;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
@@ -67,7 +67,8 @@ class YearApi {
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {
-        PageOf<OperatingYear> page = PageOf.of(years.of(Ids.ofInitiative(id)), after, PageLimit.of(limit), OperatingYear::number);
+        PageOf<OperatingYear> page =
+                PageOf.of(years.of(Ids.ofInitiative(id)), after, PageLimit.of(limit), OperatingYear::number);
         Map<UUID, List<YearAction>> plans =
                 actions.of(page.items().stream().map(OperatingYear::id).toList());
         return page.map(it -> YearJson.of(it, plans.getOrDefault(it.id(), List.of()), calendar));

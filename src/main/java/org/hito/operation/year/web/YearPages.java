@@ -14,11 +14,11 @@ import org.hito.initiative.Initiatives;
 import org.hito.operation.plan.YearActions;
 import org.hito.operation.year.AddAction;
 import org.hito.operation.year.ImportedPlans;
+import org.hito.operation.year.OperatingYear;
 import org.hito.operation.year.PlannedAction;
 import org.hito.operation.year.ReadYear;
 import org.hito.operation.year.ReportActionProgress;
 import org.hito.operation.year.VisibleYears;
-import org.hito.operation.year.OperatingYear;
 import org.hito.operation.year.YearDocument;
 import org.hito.operation.year.YearStatus;
 import org.hito.operation.year.YearView;
@@ -27,8 +27,8 @@ import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.platform.web.ListExport;
 import org.hito.results.design.DesignEvaluation;
-import org.hito.results.reading.RatedIndicator;
 import org.hito.results.reading.RateIndicators;
+import org.hito.results.reading.RatedIndicator;
 import org.hito.results.reading.Reading;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -97,24 +97,29 @@ class YearPages {
         model.addAttribute("approver", importedPlans.approver(operatingYear).orElse(null));
         YearView view = read.of(operatingYear);
         model.addAttribute("view", view);
-        List<RatedIndicator> measured = operatingYear.status() == YearStatus.CLOSED ? List.of() : indicators.of(initiative);
+        List<RatedIndicator> measured =
+                operatingYear.status() == YearStatus.CLOSED ? List.of() : indicators.of(initiative);
         model.addAttribute("indicators", measured);
         model.addAttribute(
                 "onCourse",
                 measured.stream()
                         .filter(it -> it.reading() == Reading.ON_COURSE)
                         .count());
-        model.addAttribute("rated", operatingYear.status() == YearStatus.APPROVED || operatingYear.status() == YearStatus.REPORTED);
+        model.addAttribute(
+                "rated",
+                operatingYear.status() == YearStatus.APPROVED || operatingYear.status() == YearStatus.REPORTED);
         model.addAttribute("dateMoves", dateMoves.in(initiative));
         model.addAttribute("working", operatingYear.status() == YearStatus.APPROVED);
         model.addAttribute(
                 "tells",
                 actions.of(operatingYear.id()).stream()
                         .limit(1)
-                        .anyMatch(it -> commands.permits(ReportActionProgress.class, new PlannedAction(operatingYear, it))));
+                        .anyMatch(it ->
+                                commands.permits(ReportActionProgress.class, new PlannedAction(operatingYear, it))));
         model.addAttribute(
                 "mayAddAction",
-                operatingYear.status() == YearStatus.APPROVED && commands.permits(AddAction.class, initiatives.get(initiative)));
+                operatingYear.status() == YearStatus.APPROVED
+                        && commands.permits(AddAction.class, initiatives.get(initiative)));
         List<YearDocument> papers = years.papers(operatingYear);
         model.addAttribute("papers", papers);
         model.addAttribute("conditions", conditions(initiative, papers));

@@ -1,6 +1,6 @@
 package org.hito.organisation.contact.web;
-import io.swagger.v3.oas.annotations.media.Schema;
 
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
 import org.hito.command.ApiView;
 import org.hito.organisation.contact.InviteContact;
@@ -14,7 +14,8 @@ import org.springframework.stereotype.Component;
  * @param path where the person sets a password; null if the link was sent by mail
  */
 @Schema(name = "Invited")
-record ContactInvitationResponse(ContactJson.ContactResponse contact, @Secret @Nullable String path, Instant expiresAt) {
+record ContactInvitationResponse(
+        ContactJson.ContactResponse contact, @Secret @Nullable String path, Instant expiresAt) {
 
     @Component
     static class View implements ApiView<InviteContact.Invitation, ContactInvitationResponse> {
@@ -27,7 +28,8 @@ record ContactInvitationResponse(ContactJson.ContactResponse contact, @Secret @N
 
         @Override
         public ContactInvitationResponse view(InviteContact.Invitation invitation) {
-            return new ContactInvitationResponse(json.view(invitation.contact()), invitation.path(), invitation.expiresAt());
+            return new ContactInvitationResponse(
+                    json.view(invitation.contact()), invitation.path(), invitation.expiresAt());
         }
     }
 }

@@ -29,7 +29,8 @@ class OrganisationApi {
     }
 
     @GetMapping
-    @Operation(operationId = "actor_list", 
+    @Operation(
+            operationId = "actor_list",
             summary = "List organisations by name",
             description =
                     "`q` matches words of the name or the start of the tax id. `initiative` selects the participants of that initiative.")

@@ -5,11 +5,11 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Locale;
-import org.hito.organisation.register.Organisations;
 import org.hito.organisation.register.OrganisationFilter;
+import org.hito.organisation.register.Organisations;
 import org.hito.organisation.register.web.OrganisationQuery;
-import org.hito.organisation.sheet.OrganisationImportTable;
 import org.hito.organisation.sheet.ImportErrorWorkbook;
+import org.hito.organisation.sheet.OrganisationImportTable;
 import org.hito.organisation.sheet.RegisterExport;
 import org.hito.organisation.sheet.SheetFormat;
 import org.hito.platform.Ids;
@@ -33,7 +33,11 @@ class SheetDownloads {
     private final OrganisationImportTable imports;
     private final ImportErrorWorkbook toMend;
 
-    SheetDownloads(Organisations organisations, RegisterExport export, OrganisationImportTable imports, ImportErrorWorkbook toMend) {
+    SheetDownloads(
+            Organisations organisations,
+            RegisterExport export,
+            OrganisationImportTable imports,
+            ImportErrorWorkbook toMend) {
         this.organisations = organisations;
         this.export = export;
         this.imports = imports;

@@ -125,12 +125,18 @@ class ClosingReport {
 
     private List<Fact> money(ProjectView project) {
         return List.of(
-                new Fact(message("project.money.total"), amounts.of(project.budget().total(), CURRENCY), ""),
+                new Fact(
+                        message("project.money.total"),
+                        amounts.of(project.budget().total(), CURRENCY),
+                        ""),
                 new Fact(
                         message("project.money.released"),
                         amounts.of(project.budget().released(), CURRENCY),
                         ""),
-                new Fact(message("project.money.spent"), amounts.of(project.budget().spent(), CURRENCY), ""));
+                new Fact(
+                        message("project.money.spent"),
+                        amounts.of(project.budget().spent(), CURRENCY),
+                        ""));
     }
 
     private Fact decision(ProjectView.Decision it) {

@@ -4,8 +4,8 @@ import org.hito.platform.Ids;
 import org.hito.platform.list.Column;
 import org.hito.platform.list.Lists;
 import org.hito.platform.list.RecordList;
-import org.hito.project.document.ProjectDocument;
 import org.hito.project.document.ListProjectDocuments;
+import org.hito.project.document.ProjectDocument;
 import org.hito.project.document.ReadProject;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAccess;
@@ -41,7 +41,8 @@ class ProjectDocumentPages {
                 .link(ProjectDocument::href)
                 .drawnBy("project/documents :: file");
         list.text("purpose", ProjectDocument::use).searched();
-        Column<ProjectDocument> person = list.text("person", ProjectDocument::by).searched();
+        Column<ProjectDocument> person =
+                list.text("person", ProjectDocument::by).searched();
         person.below(list.time("date", ProjectDocument::at));
         list.number("size", ProjectDocument::kilobytes)
                 .heading("project.document.size")

@@ -55,8 +55,8 @@ class ProjectPages {
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable String groupsAfter,
             Model model) {
-        InitiativeChoice homes =
-                list.initiativeChoices(asked.filter().map(ProjectFilter::initiative).orElse(null), called);
+        InitiativeChoice homes = list.initiativeChoices(
+                asked.filter().map(ProjectFilter::initiative).orElse(null), called);
         Optional<String> chosen = homes.urlOfSingleMatch("/projects");
         if (chosen.isPresent()) {
             return "redirect:" + chosen.get();

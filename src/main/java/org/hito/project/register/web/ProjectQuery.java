@@ -1,6 +1,6 @@
 package org.hito.project.register.web;
-import io.swagger.v3.oas.annotations.media.Schema;
 
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.Optional;
 import org.hito.platform.EnumParser;
 import org.hito.platform.Ids;

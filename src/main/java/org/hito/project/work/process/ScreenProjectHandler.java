@@ -2,8 +2,8 @@ package org.hito.project.work.process;
 
 import java.util.Map;
 import java.util.UUID;
-import org.hito.project.register.process.ProjectKey;
 import org.hito.project.register.process.CriteriaAnswers;
+import org.hito.project.register.process.ProjectKey;
 import org.hito.project.work.WorkOnProject;
 import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.TaskFacts;

@@ -13,9 +13,9 @@ import org.hito.platform.AfterRequest;
 import org.hito.platform.BadInput;
 import org.hito.platform.StateConflict;
 import org.hito.publication.network.AddCommunity;
+import org.hito.publication.network.CommunitySnapshot;
 import org.hito.publication.network.Neighbour;
 import org.hito.publication.network.Neighbours;
-import org.hito.publication.network.CommunitySnapshot;
 import org.hito.publication.open.OwnCommunity;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
@@ -78,7 +78,8 @@ class NetworkPages {
             HttpServletResponse response,
             RedirectAttributes flash) {
         try {
-            Neighbour added = commands.run(AddCommunity.class, Target.NONE, new AddCommunity.AddCommunityRequest(address));
+            Neighbour added =
+                    commands.run(AddCommunity.class, Target.NONE, new AddCommunity.AddCommunityRequest(address));
             boolean silent = added.told() == null;
             flash.addFlashAttribute("notice", silent ? "publication.network.silent" : "publication.network.named");
             flash.addFlashAttribute("noticeTone", silent ? "warm" : "good");

@@ -59,7 +59,8 @@ class PublicPages {
         model.addAttribute("community", all);
         model.addAttribute(
                 "sheet",
-                PublicInitiativeSlice.of(all, Optional.ofNullable(from).flatMap(Ids::find).orElse(null), PageLimit.DEFAULT));
+                PublicInitiativeSlice.of(
+                        all, Optional.ofNullable(from).flatMap(Ids::find).orElse(null), PageLimit.DEFAULT));
         return "publication/community";
     }
 

@@ -8,8 +8,8 @@ import java.util.UUID;
 import org.hito.platform.WorkingDays;
 import org.hito.publication.version.Approvers;
 import org.hito.publication.version.PageVersion;
-import org.hito.publication.version.SubmitPage;
 import org.hito.publication.version.PageVersions;
+import org.hito.publication.version.SubmitPage;
 import org.hito.workflow.task.TaskAside;
 import org.hito.workflow.task.TaskFacts;
 import org.hito.workflow.task.TaskScope;
@@ -33,7 +33,8 @@ class ApprovalTasks implements TaskScopes, TaskAside {
     private final MessageSource messages;
     private final Clock clock;
 
-    ApprovalTasks(PageVersions pageVersions, Approvers approvers, WorkingDays days, MessageSource messages, Clock clock) {
+    ApprovalTasks(
+            PageVersions pageVersions, Approvers approvers, WorkingDays days, MessageSource messages, Clock clock) {
         this.pageVersions = pageVersions;
         this.approvers = approvers;
         this.days = days;

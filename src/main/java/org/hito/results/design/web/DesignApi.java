@@ -8,8 +8,8 @@ import org.hito.command.ApiView;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.platform.Ids;
 import org.hito.platform.NotFound;
-import org.hito.results.design.EvaluationDesignPart;
 import org.hito.results.design.EvaluationDesign;
+import org.hito.results.design.EvaluationDesignPart;
 import org.hito.results.design.EvaluationDesigns;
 import org.springframework.stereotype.Component;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -34,7 +34,8 @@ class DesignApi {
      * @param version from 1; the highest is current
      * @param person the author of this version
      */
-    record DesignJson(int version, EvaluationDesignPart initiative, EvaluationDesignPart cluster, UUID person, Instant at) {
+    record DesignJson(
+            int version, EvaluationDesignPart initiative, EvaluationDesignPart cluster, UUID person, Instant at) {
 
         static DesignJson of(EvaluationDesign it) {
             return new DesignJson(it.version(), it.own(), it.cluster(), it.person(), it.at());

@@ -25,9 +25,9 @@ import org.hito.results.change.IndicatorChanges;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.indicator.Indicators;
 import org.hito.results.reading.IndicatorChart;
-import org.hito.results.reading.RatedIndicator;
-import org.hito.results.reading.RateIndicators;
 import org.hito.results.reading.IndicatorValueRow;
+import org.hito.results.reading.RateIndicators;
+import org.hito.results.reading.RatedIndicator;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -113,8 +113,9 @@ class IndicatorPages {
         RecordList<IndicatorValueRow> list = lists.of("measurements", read.values());
         list.date("date", IndicatorValueRow::on)
                 .filter()
-                .note(it ->
-                        it.kind() == IndicatorValueRow.Kind.MEASURED ? null : ListExport.text("results.value." + it.kind()));
+                .note(it -> it.kind() == IndicatorValueRow.Kind.MEASURED
+                        ? null
+                        : ListExport.text("results.value." + it.kind()));
         Column<IndicatorValueRow> value = list.number("value", IndicatorValueRow::value);
         list.text("unit", it -> indicator.unit()).unsorted().below(value);
         list.text("source", IndicatorValueRow::source).drawnBy("results/indicator :: source");

@@ -1,7 +1,7 @@
 package org.hito.workflow.task.web;
-import io.swagger.v3.oas.annotations.media.Schema;
 
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.OffsetDateTime;
 import java.util.UUID;
 import org.hito.platform.CommunityCalendar;
@@ -32,7 +32,8 @@ class InAppNotificationApi {
     private final MessageFormatter messageFormatter;
     private final CommunityCalendar calendar;
 
-    InAppNotificationApi(InAppNotifications inAppNotifications, MessageFormatter messageFormatter, CommunityCalendar calendar) {
+    InAppNotificationApi(
+            InAppNotifications inAppNotifications, MessageFormatter messageFormatter, CommunityCalendar calendar) {
         this.inAppNotifications = inAppNotifications;
         this.messageFormatter = messageFormatter;
         this.calendar = calendar;
@@ -42,7 +43,10 @@ class InAppNotificationApi {
     @Operation(operationId = "notice_mine", summary = "List the notices in your inbox, newest first")
     PageOf<NotificationJson> mine(@RequestParam(required = false) @Nullable Integer limit) {
         return new PageOf<>(
-                inAppNotifications.mine(PageLimit.of(limit)).stream().map(this::json).toList(), null);
+                inAppNotifications.mine(PageLimit.of(limit)).stream()
+                        .map(this::json)
+                        .toList(),
+                null);
     }
 
     private NotificationJson json(InAppNotifications.InAppNotification inAppNotification) {

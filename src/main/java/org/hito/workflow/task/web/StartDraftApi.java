@@ -2,8 +2,8 @@ package org.hito.workflow.task.web;
 
 import io.swagger.v3.oas.annotations.Operation;
 import java.util.UUID;
-import org.hito.command.NotACommand;
 import org.hito.command.FormDataRequest;
+import org.hito.command.NotACommand;
 import org.hito.platform.NotFound;
 import org.hito.platform.past.Timeless;
 import org.hito.workflow.task.FormSubmission;

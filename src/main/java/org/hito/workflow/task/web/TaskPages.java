@@ -10,21 +10,21 @@ import org.hito.command.Confirmation;
 import org.hito.command.NotACommand;
 import org.hito.command.UnconfirmedWarnings;
 import org.hito.form.FieldError;
-import org.hito.form.HtmlFormDecoder;
 import org.hito.form.FormDataValidator;
 import org.hito.form.FormInvalid;
+import org.hito.form.HtmlFormDecoder;
 import org.hito.platform.ProblemException;
 import org.hito.platform.idempotency.Idempotency;
 import org.hito.workflow.engine.ModelFailure;
 import org.hito.workflow.task.CompleteTask;
 import org.hito.workflow.task.HandleTask;
 import org.hito.workflow.task.MyTasks;
+import org.hito.workflow.task.NextStepFinder;
 import org.hito.workflow.task.TaskBrowserForm;
 import org.hito.workflow.task.TaskConfirmations;
 import org.hito.workflow.task.TaskForms.PreparedForm;
 import org.hito.workflow.task.TaskPage;
 import org.hito.workflow.task.TypedForm;
-import org.hito.workflow.task.NextStepFinder;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
@@ -78,7 +78,8 @@ class TaskPages {
         model.addAttribute("shown", taskDetails);
         if (taskDetails.state().workable()) {
             PreparedForm preparedForm = handle.form(id);
-            ObjectNode data = FormDataValidator.overlay(preparedForm.schema(), preparedForm.data(), preparedForm.initial());
+            ObjectNode data =
+                    FormDataValidator.overlay(preparedForm.schema(), preparedForm.data(), preparedForm.initial());
             show(model, taskDetails, preparedForm, data, List.of(), locale);
         }
         return "workflow/task";
@@ -170,7 +171,13 @@ class TaskPages {
             List<FieldError> errors,
             Locale locale) {
         ObjectNode data = HtmlFormDecoder.edit(preparedForm.schema(), typed, preparedForm.initial());
-        show(model, taskDetails, preparedForm, FormDataValidator.overlay(preparedForm.schema(), data, preparedForm.initial()), errors, locale);
+        show(
+                model,
+                taskDetails,
+                preparedForm,
+                FormDataValidator.overlay(preparedForm.schema(), data, preparedForm.initial()),
+                errors,
+                locale);
         return "workflow/task";
     }
 
@@ -220,7 +227,12 @@ class TaskPages {
     }
 
     private void show(
-            Model model, TaskPage.TaskDetails taskDetails, PreparedForm preparedForm, ObjectNode data, List<FieldError> errors, Locale locale) {
+            Model model,
+            TaskPage.TaskDetails taskDetails,
+            PreparedForm preparedForm,
+            ObjectNode data,
+            List<FieldError> errors,
+            Locale locale) {
         model.addAttribute("shown", taskDetails);
         model.addAttribute("form", browser.view(preparedForm, data, errors, initiative(taskDetails), locale));
     }

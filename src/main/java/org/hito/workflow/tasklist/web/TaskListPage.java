@@ -10,13 +10,13 @@ import org.hito.initiative.Team;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.PageLimit;
 import org.hito.platform.web.ListExport;
-import org.hito.workflow.tasklist.TaskListFilter;
+import org.hito.workflow.task.InAppNotifications;
+import org.hito.workflow.task.PendingActionCollector;
 import org.hito.workflow.tasklist.PendingItem;
 import org.hito.workflow.tasklist.PendingWork;
 import org.hito.workflow.tasklist.SavedView;
 import org.hito.workflow.tasklist.SavedViews;
-import org.hito.workflow.task.PendingActionCollector;
-import org.hito.workflow.task.InAppNotifications;
+import org.hito.workflow.tasklist.TaskListFilter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -84,7 +84,10 @@ class TaskListPage {
                         .findFirst()
                         .orElse(null));
         model.addAttribute(
-                "inTeam", team.membershipsIfFew(currentUser.person()).map(it -> !it.isEmpty()).orElse(true));
+                "inTeam",
+                team.membershipsIfFew(currentUser.person())
+                        .map(it -> !it.isEmpty())
+                        .orElse(true));
         model.addAttribute("pending", work.page(filter, after, PageLimit.DEFAULT));
         model.addAttribute("notices", filtered ? List.of() : inAppNotifications.mine(NOTICES));
         model.addAttribute("awaited", filtered ? List.of() : pendingActionCollector.mine());

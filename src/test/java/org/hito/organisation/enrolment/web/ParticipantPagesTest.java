@@ -12,10 +12,10 @@ import java.util.regex.Pattern;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
-import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.ActorKind;
-import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.ChainLink;
+import org.hito.organisation.register.OrganisationFacts;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.platform.TaxId;
 import org.hito.testing.Api;
 import org.hito.testing.As;
@@ -142,7 +142,8 @@ class ParticipantPagesTest {
     }
 
     private OrganisationFacts organisation(String name, ActorKind kind, boolean anchor, @Nullable Boolean constituted) {
-        return new OrganisationFacts(name + suffix, kind, ChainLink.MACHINERY, null, anchor, "Bello", null, null, constituted);
+        return new OrganisationFacts(
+                name + suffix, kind, ChainLink.MACHINERY, null, anchor, "Bello", null, null, constituted);
     }
 
     private String propose() {

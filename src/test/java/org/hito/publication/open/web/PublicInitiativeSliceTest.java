@@ -26,16 +26,18 @@ class PublicInitiativeSliceTest {
         PublicInitiativeSlice second = PublicInitiativeSlice.of(community, first.next(), 2);
 
         assertThat(first)
-                .isEqualTo(
-                        new PublicInitiativeSlice(going.subList(0, 2), List.of(), going.get(2).id()));
+                .isEqualTo(new PublicInitiativeSlice(
+                        going.subList(0, 2), List.of(), going.get(2).id()));
         assertThat(second)
                 .isEqualTo(new PublicInitiativeSlice(
                         going.subList(2, 3), ended.subList(0, 1), ended.get(1).id()));
-        assertThat(PublicInitiativeSlice.of(community, second.next(), 2)).isEqualTo(new PublicInitiativeSlice(List.of(), ended.subList(1, 2), null));
+        assertThat(PublicInitiativeSlice.of(community, second.next(), 2))
+                .isEqualTo(new PublicInitiativeSlice(List.of(), ended.subList(1, 2), null));
     }
 
     @Test
     void the_list_begins_anew_where_a_page_was_withdrawn() {
-        assertThat(PublicInitiativeSlice.of(community, UUID.randomUUID(), 5)).isEqualTo(new PublicInitiativeSlice(going, ended, null));
+        assertThat(PublicInitiativeSlice.of(community, UUID.randomUUID(), 5))
+                .isEqualTo(new PublicInitiativeSlice(going, ended, null));
     }
 }
