@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.council.round.Round;
-import org.hito.council.upcoming.RoundsClosing;
+import org.hito.council.agenda.RoundsClosing;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.WorkingDays;
 import org.springframework.stereotype.Component;

@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Function;
 import org.hito.council.round.RoundList.Open;
-import org.hito.council.upcoming.NextSessions.Next;
+import org.hito.council.agenda.NextSessions.Next;
 import org.hito.dashboard.timeline.MilestoneForecaster.MilestoneForecast;
 import org.hito.dashboard.timeline.MilestoneForecaster.Progress;
 import org.hito.initiative.InitiativeList.Row;

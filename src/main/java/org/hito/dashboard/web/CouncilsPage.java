@@ -8,7 +8,7 @@ import org.hito.council.minutes.Minutes;
 import org.hito.council.minutes.MinutesList;
 import org.hito.council.round.RoundList;
 import org.hito.council.round.RoundStatus;
-import org.hito.council.upcoming.SessionSchedule;
+import org.hito.council.agenda.SessionSchedule;
 import org.hito.dashboard.StartPage;
 import org.hito.initiative.InitiativeList;
 import org.jspecify.annotations.Nullable;

@@ -1,4 +1,4 @@
-package org.hito.council.upcoming;
+package org.hito.council.agenda;
 
 import java.sql.Timestamp;
 import java.time.Instant;

@@ -1,4 +1,4 @@
-package org.hito.council.upcoming;
+package org.hito.council.agenda;
 
 import org.hito.identity.community.SetupStep;
 import org.springframework.core.annotation.Order;

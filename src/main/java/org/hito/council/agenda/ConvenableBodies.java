@@ -1,4 +1,4 @@
-package org.hito.council.upcoming;
+package org.hito.council.agenda;
 
 import java.util.List;
 import org.hito.council.body.Bodies;
