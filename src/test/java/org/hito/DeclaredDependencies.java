@@ -4,8 +4,10 @@ import com.tngtech.archunit.core.domain.Dependency;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.modulith.ApplicationModule;
@@ -41,8 +43,7 @@ final class DeclaredDependencies {
         if (toPackage.equals(ROOT + to) || declaration(to).type() == ApplicationModule.Type.OPEN) {
             return allowed.contains(to);
         }
-        return interfaceNames(toPackage).stream()
-                .anyMatch(name -> allowed.contains(to + "::" + name) || allowed.contains(to + "::*"));
+        return interfaceNames(toPackage).stream().anyMatch(name -> allowed.contains(to + "::" + name));
     }
 
     /** The longest chain of declared dependencies that starts with this module. */
@@ -51,13 +52,30 @@ final class DeclaredDependencies {
         if (known != null) {
             return known;
         }
-        List<String> below = Arrays.stream(declaration(module).allowedDependencies())
-                .map(it -> longestChain(it.split(" ::")[0]))
+        List<String> below = dependencies(module)
+                .map(this::longestChain)
                 .max(Comparator.comparingInt(List::size))
                 .orElse(List.of());
         List<String> chain = Stream.concat(Stream.of(module), below.stream()).toList();
         chains.put(module, chain);
         return chain;
+    }
+
+    /** The dependencies of a module that it does not also have through another one. */
+    static List<String> withoutImplied(String module) {
+        Set<String> implied = new HashSet<>();
+        dependencies(module).forEach(it -> addTransitive(it, implied));
+        return dependencies(module).filter(it -> !implied.contains(it)).sorted().toList();
+    }
+
+    private static void addTransitive(String module, Set<String> found) {
+        dependencies(module).filter(found::add).forEach(it -> addTransitive(it, found));
+    }
+
+    private static Stream<String> dependencies(String module) {
+        return Arrays.stream(declaration(module).allowedDependencies())
+                .map(it -> it.split(" ::")[0])
+                .distinct();
     }
 
     private static String module(String packageName) {

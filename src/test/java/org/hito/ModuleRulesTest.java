@@ -7,6 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import java.io.IOException;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hito.testing.MainClasses;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -71,11 +74,35 @@ class ModuleRulesTest {
     void theLongestChainHasAtMostTwelveModules() {
         DeclaredDependencies declared = new DeclaredDependencies();
 
+        assertThat(modules().map(declared::longestChain)).isNotEmpty().allSatisfy(chain -> assertThat(chain)
+                .hasSizeLessThanOrEqualTo(12));
+    }
+
+    @Test
+    void dependenciesHaveNoWildcards() {
         assertThat(classes.stream()
                         .filter(it -> it.isAnnotatedWith(ApplicationModule.class))
-                        .map(it -> declared.longestChain(ClassUtils.getShortName(it.getPackageName()))))
+                        .flatMap(it -> Stream.of(
+                                it.getAnnotationOfType(ApplicationModule.class).allowedDependencies())))
                 .isNotEmpty()
-                .allSatisfy(chain -> assertThat(chain).hasSizeLessThanOrEqualTo(12));
+                .noneMatch(it -> it.contains("*"));
+    }
+
+    @Test
+    void theManualShowsTheDeclaredDependencies() throws IOException {
+        String arrows = modules()
+                .filter(it -> !DeclaredDependencies.withoutImplied(it).isEmpty())
+                .map(it -> "  " + it + " --> " + String.join(" & ", DeclaredDependencies.withoutImplied(it)) + "\n")
+                .collect(Collectors.joining());
+
+        GeneratedDocs.assertUpToDate("developing/modules.md", "```mermaid\nflowchart TD\n" + arrows + "```\n");
+    }
+
+    private Stream<String> modules() {
+        return classes.stream()
+                .filter(it -> it.isAnnotatedWith(ApplicationModule.class))
+                .map(it -> ClassUtils.getShortName(it.getPackageName()))
+                .sorted();
     }
 
     @Test

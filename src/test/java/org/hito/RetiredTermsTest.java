@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** User-facing text uses the terms of src/docs/reference/glossary.md, not the ones that they replaced. */
+/** User-facing text and class names use the terms of src/docs/reference/glossary.md, not the ones that those replaced. */
 class RetiredTermsTest {
 
     private static final Pattern SPANISH =
@@ -52,6 +52,28 @@ class RetiredTermsTest {
             }
         }
         assertThat(found).isEmpty();
+    }
+
+    /** The exceptions are named after permanent form ids and message keys. */
+    @Test
+    void classesAndPackagesUseNoRetiredTerm() throws IOException {
+        Pattern retired = Pattern.compile("(?:Trail|Clue|Inbox|Encounter|Actor|Cockpit|Takeout)s?(?![a-z])"
+                + "|\\b(?:trail|clue|inbox|encounter|actor|cockpit|takeout)\\b");
+
+        assertThat(files("src/main/java"))
+                .filteredOn(it -> retired.matcher(it.toString()).find())
+                .extracting(it -> it.getFileName().toString().replace(".java", ""))
+                .containsExactlyInAnyOrder(
+                        "ActorKind",
+                        "CallOffEncounterForm",
+                        "ChangeEncounterForm",
+                        "ConcludeEncounterForm",
+                        "ConcludeEncounterHandler",
+                        "ConveneEncounterForm",
+                        "EncounterKind",
+                        "IdentifyActorsForm",
+                        "IdentifyActorsHandler",
+                        "RegisterActorForm");
     }
 
     @Test

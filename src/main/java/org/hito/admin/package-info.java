@@ -7,14 +7,15 @@
             "annulment :: batch",
             "assessment",
             "audit",
-            "audit :: *",
+            "audit :: copy",
+            "audit :: record",
             "command",
             "document",
-            "document :: *",
-            "finance :: statement",
             "form",
             "identity",
-            "identity :: *",
+            "identity :: erasure",
+            "identity :: invitation",
+            "identity :: provider",
             "initiative",
             "modelling",
             "platform",
@@ -22,8 +23,11 @@
             "spreadsheet :: table",
             "spreadsheet :: upload",
             "spreadsheet :: value",
-            "workflow",
-            "workflow :: *"
+            "workflow :: assignment",
+            "workflow :: engine",
+            "workflow :: external",
+            "workflow :: incident",
+            "workflow :: task"
         })
 @Tables(owned = {"upkeep_*"})
 @ApiTag(ApiSubject.ADMINISTRATION)

@@ -1,5 +1,5 @@
 /** Annuls records that were entered by mistake. A module makes its record type annullable with an {@code Annullable} bean. */
-@ApplicationModule(allowedDependencies = {"audit", "audit :: *", "command", "form", "platform"})
+@ApplicationModule(allowedDependencies = {"audit", "audit :: record", "command", "form", "platform"})
 @Tables(
         owned = {"annulment", "import_*"},
         published = "annulment")

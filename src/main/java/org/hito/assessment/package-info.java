@@ -2,15 +2,16 @@
 @ApplicationModule(
         allowedDependencies = {
             "audit",
-            "audit :: *",
+            "audit :: record",
             "command",
             "document",
             "identity",
             "initiative",
             "initiative :: document",
-            "integration :: *",
+            "integration :: table",
             "platform",
-            "workflow :: *"
+            "workflow :: task",
+            "workflow :: teamwork"
         })
 @Tables(
         owned = {"assessment_*"},

@@ -4,33 +4,32 @@
  */
 @ApplicationModule(
         allowedDependencies = {
-            "annulment",
             "audit",
-            "audit :: *",
+            "audit :: record",
+            "audit :: search",
             "command",
-            "council",
-            "council :: *",
-            "creation",
-            "creation :: *",
+            "council :: body",
+            "council :: condition",
+            "council :: decision",
+            "council :: item",
+            "council :: minutes",
+            "council :: round",
+            "council :: rule",
+            "creation :: dossier",
             "document",
-            "document :: *",
-            "finance :: *",
             "form",
-            "form :: *",
             "history",
             "history :: web",
             "identity",
-            "identity :: *",
+            "identity :: erasure",
             "initiative",
             "initiative :: document",
             "notification",
-            "organisation",
-            "organisation :: *",
             "platform",
-            "project",
-            "project :: *",
-            "workflow",
-            "workflow :: *"
+            "project :: register",
+            "workflow :: engine",
+            "workflow :: history",
+            "workflow :: task"
         })
 @Tables(owned = {"finding*", "portfolio_clue*"})
 @ApiTag(ApiSubject.AUDIT)

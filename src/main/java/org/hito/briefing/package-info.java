@@ -1,19 +1,28 @@
 /** Prepares council members for a decision. It stores nothing, and reads other modules as the current user. */
 @ApplicationModule(
         allowedDependencies = {
-            "audit",
-            "council :: *",
-            "creation :: *",
-            "dashboard :: *",
+            "council :: advisory",
+            "council :: body",
+            "council :: condition",
+            "council :: item",
+            "council :: minutes",
+            "council :: round",
+            "council :: rule",
+            "council :: session",
+            "creation :: dossier",
+            "creation :: phase",
+            "dashboard :: status",
             "document",
+            "finance :: contribution",
             "form",
             "initiative",
             "initiative :: document",
-            "operation :: *",
-            "organisation :: *",
+            "operation :: plan",
+            "operation :: year",
             "platform",
-            "project :: *",
-            "results :: *"
+            "project :: document",
+            "project :: register",
+            "results :: reading"
         })
 @ApiTag(ApiSubject.SESSIONS)
 @NullMarked

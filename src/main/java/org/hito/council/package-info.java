@@ -6,19 +6,18 @@
         allowedDependencies = {
             "annulment",
             "audit",
-            "audit :: *",
+            "audit :: record",
             "command",
             "document",
-            "document :: *",
             "form",
-            "form :: *",
             "identity",
-            "identity :: *",
+            "identity :: community",
             "initiative",
             "initiative :: document",
             "platform",
-            "workflow",
-            "workflow :: *"
+            "workflow :: deadline",
+            "workflow :: engine",
+            "workflow :: task"
         })
 @Tables(owned = {"council_*", "roll_today", "rounds_today"})
 @ApiTag(ApiSubject.VOTES)

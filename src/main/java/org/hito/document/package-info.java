@@ -1,5 +1,5 @@
 /** Checks, stores and streams uploaded files. The initiative module decides who may upload and read them. */
-@ApplicationModule(allowedDependencies = {"audit", "audit :: *", "platform"})
+@ApplicationModule(allowedDependencies = {"audit", "audit :: record", "platform"})
 @Tables(
         owned = {"document", "withdrawn_documents"},
         published = "withdrawn_documents")

@@ -7,21 +7,23 @@
             "annulment",
             "annulment :: batch",
             "audit",
-            "audit :: *",
+            "audit :: record",
             "command",
             "document",
-            "document :: *",
             "form",
-            "form :: *",
+            "form :: typed",
             "identity",
-            "identity :: *",
             "initiative",
-            "organisation",
-            "organisation :: *",
+            "organisation :: correction",
+            "organisation :: register",
             "platform",
-            "spreadsheet :: *",
-            "workflow",
-            "workflow :: *"
+            "spreadsheet :: mapping",
+            "spreadsheet :: table",
+            "spreadsheet :: upload",
+            "spreadsheet :: value",
+            "workflow :: correction",
+            "workflow :: deadline",
+            "workflow :: task"
         })
 @Tables(
         owned = {

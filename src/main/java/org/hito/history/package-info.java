@@ -6,23 +6,22 @@
         allowedDependencies = {
             "annulment",
             "audit",
-            "audit :: *",
+            "audit :: record",
             "command",
-            "council",
-            "council :: *",
+            "council :: body",
+            "council :: item",
+            "council :: round",
             "document",
-            "document :: *",
             "form",
-            "form :: *",
             "identity",
-            "identity :: *",
             "initiative",
             "initiative :: document",
             "platform",
-            "project",
-            "project :: *",
-            "workflow",
-            "workflow :: *"
+            "project :: money",
+            "project :: register",
+            "workflow :: correction",
+            "workflow :: engine",
+            "workflow :: task"
         })
 @ApiTag(ApiSubject.PORTFOLIO)
 @NullMarked

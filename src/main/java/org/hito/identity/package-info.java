@@ -1,7 +1,7 @@
 /**
  * User accounts, roles, sign-in and API tokens. It also holds the settings of the community and erases personal data.
  */
-@ApplicationModule(allowedDependencies = {"audit", "audit :: *", "command", "platform"})
+@ApplicationModule(allowedDependencies = {"audit", "audit :: record", "command", "platform"})
 @Tables(
         owned = {
             "access_token",

@@ -6,13 +6,12 @@
         allowedDependencies = {
             "annulment",
             "audit",
-            "audit :: *",
+            "audit :: record",
             "command",
             "document",
             "form",
-            "form :: *",
             "identity",
-            "identity :: *",
+            "identity :: community",
             "platform"
         })
 @Tables(

@@ -2,15 +2,13 @@
 @ApplicationModule(
         allowedDependencies = {
             "audit",
-            "audit :: *",
+            "audit :: record",
             "command",
             "form",
             "identity",
-            "identity :: *",
             "initiative",
             "platform",
-            "workflow",
-            "workflow :: *"
+            "workflow :: task"
         })
 @Tables(owned = {"integration_*"})
 @ApiTag(ApiSubject.EVENTS)

@@ -2,21 +2,23 @@
 @ApplicationModule(
         allowedDependencies = {
             "audit",
-            "audit :: *",
+            "audit :: record",
             "command",
-            "council",
-            "council :: *",
-            "document",
-            "document :: *",
+            "council :: body",
+            "council :: item",
+            "council :: round",
+            "council :: rule",
             "form",
-            "form :: *",
             "history",
             "identity",
-            "identity :: *",
+            "identity :: community",
             "initiative",
             "platform",
-            "workflow",
-            "workflow :: *"
+            "workflow :: assignment",
+            "workflow :: engine",
+            "workflow :: migration",
+            "workflow :: region",
+            "workflow :: task"
         })
 @Tables(
         owned = {"modelling_*"},

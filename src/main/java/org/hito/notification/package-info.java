@@ -5,18 +5,27 @@
 @ApplicationModule(
         allowedDependencies = {
             "audit",
-            "audit :: *",
+            "audit :: record",
             "command",
-            "council",
-            "council :: *",
+            "council :: agenda",
+            "council :: body",
+            "council :: condition",
+            "council :: decision",
+            "council :: item",
+            "council :: minutes",
+            "council :: round",
+            "council :: rule",
+            "council :: session",
             "identity",
-            "identity :: *",
+            "identity :: community",
+            "identity :: erasure",
             "initiative",
-            "organisation",
-            "organisation :: *",
+            "organisation :: contact",
+            "organisation :: enrolment",
             "platform",
-            "workflow",
-            "workflow :: *"
+            "workflow :: engine",
+            "workflow :: task",
+            "workflow :: teamwork"
         })
 @Tables(owned = {"notification_*"})
 @ApiTag(ApiSubject.NOTIFICATIONS)

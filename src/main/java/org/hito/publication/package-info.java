@@ -4,27 +4,23 @@
 @ApplicationModule(
         allowedDependencies = {
             "audit",
-            "audit :: *",
+            "audit :: record",
             "command",
-            "council",
-            "council :: *",
-            "finance :: *",
+            "council :: body",
+            "finance :: totals",
             "form",
-            "form :: *",
             "identity",
-            "identity :: *",
             "initiative",
-            "operation",
-            "operation :: *",
-            "organisation",
-            "organisation :: *",
+            "operation :: year",
+            "organisation :: register",
             "platform",
-            "project",
-            "project :: *",
-            "results",
-            "results :: *",
-            "workflow",
-            "workflow :: *"
+            "project :: register",
+            "results :: indicator",
+            "results :: measurement",
+            "results :: reading",
+            "workflow :: engine",
+            "workflow :: prefill",
+            "workflow :: task"
         })
 @Tables(owned = {"publication_*"})
 @ApiTag(ApiSubject.PUBLICATION)

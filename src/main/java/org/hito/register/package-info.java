@@ -4,14 +4,17 @@
             "annulment",
             "annulment :: batch",
             "audit",
-            "audit :: *",
+            "audit :: record",
             "command",
             "document",
             "form",
             "identity",
             "initiative",
             "platform",
-            "workflow :: *"
+            "workflow :: correction",
+            "workflow :: engine",
+            "workflow :: task",
+            "workflow :: teamwork"
         })
 @ApiTag(ApiSubject.CORRECTIONS)
 @NullMarked

@@ -2,16 +2,22 @@
 @ApplicationModule(
         allowedDependencies = {
             "audit",
-            "audit :: *",
+            "audit :: record",
             "command",
-            "council :: *",
+            "council :: body",
+            "council :: item",
+            "council :: round",
+            "council :: rule",
             "document",
             "form",
             "identity",
             "initiative",
             "initiative :: document",
             "platform",
-            "workflow :: *"
+            "workflow :: assignment",
+            "workflow :: engine",
+            "workflow :: region",
+            "workflow :: task"
         })
 @Tables(owned = {"request", "request_*"})
 @ApiTag(ApiSubject.REQUESTS)

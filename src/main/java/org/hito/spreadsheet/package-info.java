@@ -1,5 +1,5 @@
 /** Reads spreadsheets and runs the upload flow that all importers share. */
-@ApplicationModule(allowedDependencies = {"audit", "audit :: *", "command", "form", "form :: *", "platform"})
+@ApplicationModule(allowedDependencies = {"command", "form :: typed", "platform"})
 @Tables(owned = "spreadsheet_*")
 @NullMarked
 package org.hito.spreadsheet;

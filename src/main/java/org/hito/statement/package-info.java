@@ -7,18 +7,20 @@
             "annulment",
             "assurance :: proof",
             "audit",
-            "audit :: *",
+            "audit :: record",
             "command",
             "document",
-            "finance :: *",
-            "firms :: *",
+            "finance :: allocation",
+            "finance :: contribution",
+            "finance :: statement",
             "identity",
-            "identity :: *",
+            "identity :: community",
             "initiative",
-            "organisation :: *",
+            "organisation :: register",
             "platform",
-            "project :: *",
-            "results :: *"
+            "project :: register",
+            "results :: indicator",
+            "results :: measurement"
         })
 @ApiTag(ApiSubject.FUNDING)
 @NullMarked

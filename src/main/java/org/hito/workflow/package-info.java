@@ -6,18 +6,16 @@
         allowedDependencies = {
             "annulment",
             "audit",
-            "audit :: *",
+            "audit :: record",
             "command",
             "document",
-            "document :: *",
             "form",
-            "form :: *",
+            "form :: activity",
             "identity",
-            "identity :: *",
             "initiative",
             "initiative :: document",
             "platform",
-            "spreadsheet :: *"
+            "spreadsheet :: upload"
         })
 @Tables(owned = {"act_*", "engine_*", "inbox_*"})
 @ApiTag(ApiSubject.TASKS)

@@ -1,7 +1,5 @@
 /** Data retention: how long data are stored and why, retention holds, and the erasure of personal data (Ley 1581 de 2012). */
-@NamedInterface("retention")
 @NullMarked
 package org.hito.admin.retention;
 
 import org.jspecify.annotations.NullMarked;
-import org.springframework.modulith.NamedInterface;

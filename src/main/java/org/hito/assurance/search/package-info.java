@@ -1,7 +1,5 @@
 /** The auditor's search across the audit log, and samples of decisions for review. This package only reads. */
-@NamedInterface("search")
 @NullMarked
 package org.hito.assurance.search;
 
 import org.jspecify.annotations.NullMarked;
-import org.springframework.modulith.NamedInterface;

@@ -2,9 +2,7 @@
  * Questions that members ask the director about a matter before they vote. Everyone who may read the matter's documents can
  * read the questions and answers.
  */
-@NamedInterface("question")
 @NullMarked
 package org.hito.council.question;
 
 import org.jspecify.annotations.NullMarked;
-import org.springframework.modulith.NamedInterface;

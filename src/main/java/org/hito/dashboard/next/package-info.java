@@ -1,7 +1,5 @@
 /** The next steps of an initiative and who can do them, including open items that have no task. */
-@NamedInterface("next")
 @NullMarked
 package org.hito.dashboard.next;
 
 import org.jspecify.annotations.NullMarked;
-import org.springframework.modulith.NamedInterface;

@@ -1,6 +1,7 @@
 package org.hito.dashboard.web;
 
 import java.util.List;
+import org.hito.council.agenda.SessionSchedule;
 import org.hito.council.body.Bodies;
 import org.hito.council.decision.DecisionFilter;
 import org.hito.council.decision.DecisionRegister;
@@ -8,7 +9,6 @@ import org.hito.council.minutes.Minutes;
 import org.hito.council.minutes.MinutesList;
 import org.hito.council.round.RoundList;
 import org.hito.council.round.RoundStatus;
-import org.hito.council.agenda.SessionSchedule;
 import org.hito.dashboard.StartPage;
 import org.hito.initiative.InitiativeList;
 import org.jspecify.annotations.Nullable;

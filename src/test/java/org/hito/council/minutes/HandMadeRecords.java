@@ -20,7 +20,7 @@ public class HandMadeRecords implements SessionReader {
     private final Map<UUID, Session> made = new ConcurrentHashMap<>();
     private final SessionReader held;
 
-    HandMadeRecords(@Qualifier("recordOfSession") SessionReader held) {
+    HandMadeRecords(@Qualifier("startedSessionReader") SessionReader held) {
         this.held = held;
     }
 

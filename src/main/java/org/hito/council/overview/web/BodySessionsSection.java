@@ -1,12 +1,12 @@
 package org.hito.council.overview.web;
 
 import java.util.UUID;
+import org.hito.council.agenda.SessionSchedule;
 import org.hito.council.body.Bodies;
 import org.hito.council.minutes.MinutesList;
 import org.hito.council.minutes.web.MinutesViews;
 import org.hito.council.session.SessionAccess;
 import org.hito.council.session.SessionList;
-import org.hito.council.agenda.SessionSchedule;
 import org.hito.platform.AsOfTime;
 import org.springframework.stereotype.Component;
 import org.springframework.ui.Model;
