@@ -62,7 +62,7 @@ class LanguagesTest {
         assertThat(keys(english)).as(english.toString()).isEqualTo(keys(spanish));
     }
 
-    /** Of two files that have a key only one is read, and its words stand where the others belong. */
+    /** If two files define a key, only one is read, and its text appears in place of the other's. */
     @Test
     void aKeyStandsInOneFile() throws IOException {
         Set<String> known = new TreeSet<>();
@@ -120,7 +120,7 @@ class LanguagesTest {
         }
     }
 
-    /** Text with letters in an element whose body no attribute replaces. */
+    /** Collects hard-coded text: letters in an element whose body no attribute replaces. */
     private static class RawText extends AbstractSimpleMarkupHandler {
         final List<String> raw = new ArrayList<>();
         private final Deque<Boolean> replaced = new ArrayDeque<>(List.of(false));

@@ -40,7 +40,7 @@ class TableRulesTest {
     /** Finds a table name that is passed as an argument. A name without an underscore could be any word. */
     private static final Pattern MENTION = Pattern.compile("(?<![\\w.])([a-z]+_[a-z_]+)\\b");
 
-    /** A tamper comparison reads real tables, because whoever can change a row could also change a view. */
+    /** A tamper comparison reads real tables, because anyone who can change a row could also change a view. */
     private static final Pattern TAMPER_COMPARISON =
             Pattern.compile("import org\\.hito\\.audit\\.(record\\.)?(RecordType|Comparison)\\b");
 

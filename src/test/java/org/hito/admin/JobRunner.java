@@ -8,7 +8,7 @@ import org.camunda.bpm.engine.impl.jobexecutor.JobExecutorContext;
 import org.camunda.bpm.engine.runtime.Job;
 import org.springframework.boot.test.context.TestComponent;
 
-/** Runs a job once as the job executor does, its failure included, but now and in this thread. */
+/** Runs a job once as the job executor does, including failure handling, but immediately and in this thread. */
 @TestComponent
 public class JobRunner {
 
@@ -18,7 +18,7 @@ public class JobRunner {
         this.engine = engine;
     }
 
-    /** @return whether it went through */
+    /** @return whether the job succeeded */
     public boolean run(String job) {
         var configuration = (ProcessEngineConfigurationImpl) engine.getProcessEngineConfiguration();
         Context.setJobExecutorContext(new JobExecutorContext());
@@ -32,7 +32,7 @@ public class JobRunner {
         }
     }
 
-    /** The timer at an element of the process of that key. */
+    /** Returns the timer job at an element of the process with this business key. */
     Job timer(String businessKey, String element) {
         String instance = engine.getRuntimeService()
                 .createProcessInstanceQuery()

@@ -86,7 +86,7 @@ class SolvedAlarmsIT {
                 () -> assertThat(alarms.latest()).extracting(AuditLogAlarm::seq).containsExactly(7L));
     }
 
-    /** A table told of it before the trail did, which takes that over. */
+    /** Dismissals were stored in a table before the audit log recorded them. Those rows still count. */
     @Test
     void what_was_put_away_before_stays_away() {
         Instant now = clock.instant();

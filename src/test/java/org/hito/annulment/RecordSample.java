@@ -49,7 +49,7 @@ public interface RecordSample {
         return scene.stage.director();
     }
 
-    /** Somebody who may not annul the record. */
+    /** A person who may not annul the record. */
     default UUID stranger(MoneyScene scene) {
         return scene.bean(CreationScene.class).registered().director();
     }

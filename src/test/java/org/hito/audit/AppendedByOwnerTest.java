@@ -126,7 +126,7 @@ class AppendedByOwnerTest {
                         tuple(stream.name(), 3L, Flaw.NOT_SIGNED), tuple(second.name(), 2L, Flaw.NOT_SIGNED));
     }
 
-    /** So that a check of many commits is one of few signatures. */
+    /** This lets many commits be verified with few signature checks. */
     @Test
     void theLastSignatureStandsForAllThatACopyWroteWithoutABreak() {
         auditLog.record(stream, "three", "four", "five");
@@ -174,7 +174,7 @@ class AppendedByOwnerTest {
         named(5);
     }
 
-    /** The last checkpoint as the versions wrote it whose commits were not signed. */
+    /** Rewrites the last checkpoint in the format of the versions that did not sign commits. */
     private void asSignedBefore(Path last) throws IOException {
         CheckpointFiles files = new CheckpointFiles(
                 data, tools.jackson.databind.json.JsonMapper.builder().build());
@@ -212,7 +212,7 @@ class AppendedByOwnerTest {
                 .containsExactly(Flaw.CHECKPOINTS_LOST, Flaw.NOT_SIGNED);
     }
 
-    /** A row is enough to pretend that one was lost; that takes nobody's eyes off the rest. */
+    /** One inserted row can fake a lost checkpoint. That must not suppress the other alarms. */
     @Test
     void aCheckpointThatOnlyTheDatabaseKnowsHidesNothing() {
         auditLog.append(stream, "forged");

@@ -10,9 +10,9 @@ public final class AuditLogLinks {
     private AuditLogLinks() {}
 
     /**
-     * The leaf of another entry that says the same.
+     * Returns the leaf of another entry with the same content.
      *
-     * @param leaf in its canonical form, which ends in number, stream and commitment
+     * @param leaf in its canonical form, which ends with the number, stream and commitment
      */
     public static String leaf(String leaf, String stream, long seq, byte[] salts, String data) {
         return leaf.substring(0, leaf.lastIndexOf(END))
@@ -20,7 +20,7 @@ public final class AuditLogLinks {
                         .formatted(seq, stream, SaltedValues.commitment(salts, JsonMembers.of(data)));
     }
 
-    /** Values of the members of an object, as they are written. */
+    /** Returns the raw values of a JSON object's members. */
     public static Collection<String> members(String json) {
         return JsonMembers.of(json).values();
     }

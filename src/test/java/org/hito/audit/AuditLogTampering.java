@@ -16,17 +16,17 @@ import org.springframework.jdbc.core.JdbcTemplate;
 /** Makes random changes to the audit log, as the database's owner could. */
 final class AuditLogTampering {
 
-    /** Single changes have as many entries between them that none hides another. */
+    /** The number of entries between single changes, enough that none hides another. */
     private static final int ROOM = 5;
 
     private static final int AT_A_TIME = 15;
 
-    /** Ways to change the end of a history. */
+    /** The number of ways to tamper with the end of a stream. */
     private static final int ENDS = 8;
 
     /**
-     * @param from first entry at which it may be named
-     * @param to last one
+     * @param from the first entry at which the change may be reported
+     * @param to the last such entry
      */
     record Change(String what, String stream, long from, long to) {
 
@@ -39,7 +39,7 @@ final class AuditLogTampering {
     }
 
     private interface Single {
-        /** Answers whether anything has changed: two entries without values are alike. */
+        /** Returns whether anything changed, since two entries without values are identical. */
         boolean change(String stream, long seq);
     }
 
@@ -120,7 +120,7 @@ final class AuditLogTampering {
                 > 0;
     }
 
-    /** In every stream either several single changes, or one that goes on until its end with right hashes. */
+    /** Tampers with every stream: either several single changes, or one change with valid hashes up to the end of the stream. */
     List<Change> change() {
         made.clear();
         Map<String, Long> last = new java.util.TreeMap<>();
@@ -235,7 +235,7 @@ final class AuditLogTampering {
                 to));
     }
 
-    /** In the place of all from that number on, each chained to the one before. */
+    /** Replaces all entries from that number on, chaining each new entry to the previous one. */
     private void write(String stream, long from, List<Entry> entries) {
         owner.update("DELETE FROM audit_value WHERE stream = ? AND seq >= ?", stream, from);
         owner.update("DELETE FROM audit_entry WHERE stream = ? AND seq >= ?", stream, from);

@@ -198,7 +198,7 @@ class CheckpointsOfManyStreamsIT extends CheckpointsTest {
                 .hasSize(1);
     }
 
-    /** Held against a search that reads every file. */
+    /** Compares the result with a search that reads every file. */
     @Test
     void each_entry_has_the_first_checkpoint_that_saw_it_and_keeps_it() throws IOException {
         Random random = new Random(17);

@@ -121,7 +121,7 @@ class CheckpointsTest {
                 .containsOnly(4L);
     }
 
-    /** Whoever has the database may write in the folder as well. */
+    /** An attacker with access to the database may also be able to write to the folder. */
     @Test
     void entries_that_were_cut_off_with_their_lines_are_missed_as_long_as_the_application_runs() throws IOException {
         trail.checkpoint();
@@ -284,7 +284,7 @@ class CheckpointsTest {
                 .isEqualTo("rw-------");
     }
 
-    /** As the first released version wrote them: heads only. Answers its hash. */
+    /** Writes a checkpoint in the format of the first release, with stream heads only. Returns its hash. */
     private String released(long number, String previous, long seq) {
         JsonMapper json = JsonMapper.builder().build();
         CheckpointFiles files = new CheckpointFiles(data, json);

@@ -35,7 +35,7 @@ public class ComparedColumnsTest {
 
     private static final Pattern SET = Pattern.compile("(?:^|, )(\\w+) =");
 
-    /** Compared, too; the demonstration has none of them, or not all, that could be changed for a trial. */
+    /** Columns that are also compared, but for which the demo data lack some or all of the values that a test could change. */
     private static final String WITHOUT_TRIAL =
             """
             access_token | person name scope expires_at topics areas

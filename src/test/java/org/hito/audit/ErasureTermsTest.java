@@ -57,7 +57,7 @@ class ErasureTermsTest {
         assertThat(words.without("%C2%BFIn%C3%A9s+Pe%C3%B1uela%3F")).isEqualTo("%C2%BF[x]%3F");
     }
 
-    /** JSON writes signs by letters and digits, which part words all the same. */
+    /** JSON escapes consist of letters and digits, but still separate words. */
     @ParameterizedTest
     @ValueSource(strings = {"\\n", "\\r\\n", "\\t", "\\\"", "\\\\n", "\\u000a", "\\u00BF", "\\u2013", "\\u00a0", "\n"})
     void an_escaped_sign_parts_words(String sign) throws SQLException {
@@ -69,7 +69,7 @@ class ErasureTermsTest {
         }
     }
 
-    /** Shorter forms of a name are looked for too, and none of them may leave the rest of it. */
+    /** Shorter forms of a name are searched for too, and none of them may leave the rest of the name behind. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -94,7 +94,7 @@ class ErasureTermsTest {
         }
     }
 
-    /** A pattern that another one holds would only be looked for twice. */
+    /** A pattern that another one covers would only repeat the search. */
     @Test
     void the_first_look_asks_for_the_shortest_forms_alone() {
         assertThat(new ErasureTerms(List.of("Inés Ruiz Gil", "Inés Ruiz", "Ruiz Gil", "Inés Gil", "inés ruiz"), "")
@@ -102,7 +102,7 @@ class ErasureTermsTest {
                 .containsExactlyInAnyOrder("%in%s%ruiz%", "%ruiz%gil%", "%in%s%gil%");
     }
 
-    /** The tables are gone through by the database itself. */
+    /** Applies the pattern in PostgreSQL, because the database itself scans the tables. */
     private String inDatabase(String text) throws SQLException {
         try (PreparedStatement asked = database.prepareStatement("SELECT regexp_replace(?, ?, '[x]', 'gi')")) {
             asked.setString(1, text);

@@ -33,7 +33,7 @@ class HiddenByListsIT {
     @Value("${spring.datasource.url}")
     String url;
 
-    /** The change, and what was to hide it, by kind of record. */
+    /** Each case lists the record kind, the change, and the statement that tries to hide it. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -86,7 +86,7 @@ class HiddenByListsIT {
                 .hasSizeGreaterThan(before.size());
     }
 
-    /** What the application reads is what the owner has changed, and nothing of it stays. */
+    /** Returns the differences that the application sees after the owner's changes, which are then rolled back. */
     private List<Difference> afterwards(List<String> changes, String kind) throws SQLException {
         try (Connection connection = TestPostgres.asSuperuser(url)) {
             SingleConnectionDataSource source = new SingleConnectionDataSource(connection, true);

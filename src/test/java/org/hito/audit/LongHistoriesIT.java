@@ -109,7 +109,7 @@ class LongHistoriesIT {
         }
     }
 
-    /** @param change with a place for the id of the firm */
+    /** @param change SQL with a placeholder for the firm's id */
     private void asOwner(String change) throws SQLException {
         try (Connection connection = TestPostgres.asSuperuser(url);
                 Statement statement = connection.createStatement()) {

@@ -7,14 +7,14 @@ import org.springframework.jdbc.core.JdbcTemplate;
 /** Builds the SQL for a different value of the same type as a column's current one. */
 final class OtherValue {
 
-    /** What may stand in the place of a letter: all that could lead whoever reads it astray. */
+    /** Replacement characters, including all that could confuse a parser. */
     private static final String LETTERS = "x9\"\\{},:";
 
     private OtherValue() {}
 
     /**
-     * @param type as {@code format_type} tells it
-     * @param by what it is changed by; any number from 0 on
+     * @param type as {@code format_type} returns it
+     * @param by selects the change; any number from 0 up
      */
     static String of(String column, String type, int by) {
         return switch (type) {
@@ -31,7 +31,7 @@ final class OtherValue {
         };
     }
 
-    /** Answers false, and changes nothing, where the database takes no such value. */
+    /** Returns false, and changes nothing, if the database rejects the value. */
     static boolean taken(JdbcTemplate owner, BooleanSupplier change) {
         owner.execute("SAVEPOINT untried");
         try {
@@ -42,7 +42,7 @@ final class OtherValue {
         }
     }
 
-    /** A letter is put in, taken out, or another one stands in its place. */
+    /** Inserts, removes or replaces one character. */
     private static String text(String column, int by) {
         char letter = LETTERS.charAt(by / 3 % LETTERS.length());
         char other = LETTERS.charAt((by / 3 + 1) % LETTERS.length());

@@ -10,10 +10,10 @@ import org.springframework.jdbc.core.JdbcTemplate;
 final class RecordTampering {
 
     /**
-     * @param kinds of records that lie in the table
-     * @param columns that the trail tells of as well
-     * @param where rows of which it does
-     * @param come whether the trail tells of each row that there is one
+     * @param kinds the record kinds stored in the table
+     * @param columns the columns that the audit log also records
+     * @param where selects the rows that the audit log records
+     * @param come whether the audit log records the existence of each row
      */
     record Compared(String table, Set<String> kinds, List<String> columns, String where, boolean come) {
 
@@ -30,7 +30,7 @@ final class RecordTampering {
         }
     }
 
-    /** Where nearly all rows say the same, few changes change anything. */
+    /** Many tries are needed: if nearly all rows have the same value, few changes have any effect. */
     private static final int TRIES = 200;
 
     private final JdbcTemplate owner;
@@ -41,7 +41,7 @@ final class RecordTampering {
         this.random = random;
     }
 
-    /** What was done, in words. */
+    /** Makes one random change and returns a description of it. */
     String change(Compared it) {
         for (int i = 0; i < TRIES; i++) {
             String column = it.columns.get(random.nextInt(it.columns.size()));
@@ -70,7 +70,11 @@ final class RecordTampering {
         throw new IllegalStateException("Nothing of " + it.table + " can be changed");
     }
 
-    /** One of the rows; the same statement finds it again. @param column in which it has a value, or null */
+    /**
+     * Returns an SQL condition that selects one row, the same one on each use.
+     *
+     * @param column a column in which the row must have a value, or null
+     */
     private String row(Compared it, @Nullable String column) {
         List<String> places = owner.queryForList(
                 "SELECT ctid::text FROM %s t WHERE %s%s ORDER BY md5(t::text)"
@@ -86,7 +90,7 @@ final class RecordTampering {
                 .formatted(it.table, column, one, other);
     }
 
-    /** With another key, which is the last column of its primary one. */
+    /** Copies the row with another value in the last column of its primary key. */
     private String copy(Compared it, String row) {
         String key = owner.queryForObject(
                 """

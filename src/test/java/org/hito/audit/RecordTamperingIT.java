@@ -52,7 +52,7 @@ class RecordTamperingIT {
 
     private static final int SHARED = 5;
 
-    /** Where it lies, the kinds of records that tell of it, the columns, and in which rows. */
+    /** Each line lists a table, the record kinds that cover it, the compared columns, and a row condition. */
     static final String COMPARED =
             """
             council_ballot | ballot | vote grounds conditions person cast_at changed_at way | vote IS NOT NULL AND chosen = '[]'
@@ -243,7 +243,7 @@ class RecordTamperingIT {
         assertThat(owning(this::unnamed)).isEmpty();
     }
 
-    /** Its content together with its fingerprint, so that they still fit each other. */
+    /** Changes the content together with its hash, so that they still match. */
     @Test
     void a_changed_sheet_is_told_on_its_own_page() throws Exception {
         for (String asked : List.of("item", "request")) {
@@ -270,7 +270,7 @@ class RecordTamperingIT {
         }
     }
 
-    /** One charge seems to be owed again, the other to be paid: both pages tell it. */
+    /** One charge appears unpaid again and the other paid. Both pages report the difference. */
     @Test
     void a_payment_that_was_moved_is_told_on_both_charges() throws Exception {
         List<String> moved = new ArrayList<>();
@@ -292,7 +292,7 @@ class RecordTamperingIT {
         assertThat(found).noneMatch(summaries.shownOn("/charges/" + java.util.UUID.randomUUID()));
     }
 
-    /** By the register and by the initiative that it gave something. */
+    /** The difference is reported in the register and in the initiative to which the organisation contributed. */
     @Test
     void an_organisation_that_is_called_otherwise_is_told_where_it_gives() throws Exception {
         Map<String, Boolean> told = owning(owner -> {
@@ -346,7 +346,10 @@ class RecordTamperingIT {
         assertThat(found).extracting(Difference::kind).contains("organisation", "enrolment");
     }
 
-    /** What the owner fills in where history tells nothing, or tells it by what an entry is; then the kind and the field that name it. */
+    /**
+     * Values that the database owner fills in where the audit log has none, or only implies one by the entry's event. Each
+     * line ends with the kind and field that report the change.
+     */
     static final String FILLED =
             """
             council_round | secret = true | status = 'CLOSED' AND NOT secret | question secret
@@ -431,7 +434,7 @@ class RecordTamperingIT {
         assertThat(found).singleElement().satisfies(it -> assertThat(it.path()).endsWith("/papers/99"));
     }
 
-    /** Somebody else sits there by now. */
+    /** The seat has another holder by now. */
     @Test
     void whoever_left_a_seat_does_not_sit_there_again_unseen() throws Exception {
         Map<String, Object> seat = owning(
@@ -457,7 +460,10 @@ class RecordTamperingIT {
                 .containsExactly(tuple("until", null, "/bodies/" + seat.get("body")));
     }
 
-    /** Of what may also come and go by rule: which rows do not; then the kind and the field that name it. */
+    /**
+     * For tables whose rows may be added and deleted legitimately: the rows that must stay, then the kind and field that
+     * report their deletion.
+     */
     private static final String GONE =
             """
             enrolment | status = 'ENROLLED' | enrolment organisation
@@ -533,7 +539,7 @@ class RecordTamperingIT {
             encounter_guest | answer = 'NO' | answer = 'YES'
             council_session_seat | holder = (SELECT id FROM person WHERE username = 'admin') | holder IS NOT NULL""";
 
-    /** Constants and ids of the tables are no words. */
+    /** Raw constants and ids from the tables do not count as readable text. */
     @Test
     void what_differs_is_told_once_and_in_words() throws Exception {
         List<String> told = owning(owner -> {
@@ -556,7 +562,7 @@ class RecordTamperingIT {
                         .doesNotContainPattern("[0-9a-f]{8}-[0-9a-f]{4}-|\\b[A-Z]{2,}(_[A-Z]+)+\\b|\\b[A-Z]{4,}\\b"));
     }
 
-    /** What the application reads is what the owner has changed, and nothing of it stays. */
+    /** Runs the work as the database owner. The application sees the changes, which are then rolled back. */
     private <T> T owning(Function<JdbcTemplate, T> work) throws SQLException {
         try (Connection connection = TestPostgres.asSuperuser(url)) {
             SingleConnectionDataSource source = new SingleConnectionDataSource(connection, true);
@@ -572,7 +578,7 @@ class RecordTamperingIT {
         }
     }
 
-    /** Of what the demonstration has none. */
+    /** Creates retention holds and findings, which the demo data lack. */
     private void holdAndFind() {
         for (String grounds : List.of("Demanda de un proveedor", "Visita de la contraloría")) {
             String hold = "{\"grounds\":\"%s\"}".formatted(grounds);
@@ -608,7 +614,7 @@ class RecordTamperingIT {
     }
 
     private List<String> unnamed(JdbcTemplate owner) {
-        // no trigger and no reference hinders the owner, who could take them away
+        // triggers and foreign keys do not stop the owner, who could drop them
         owner.execute("SET LOCAL session_replication_role = replica");
         assertThat(records.differences(it -> true)).isEmpty();
         RecordTampering spoiled = new RecordTampering(owner, random);
@@ -619,7 +625,7 @@ class RecordTamperingIT {
             Compared one = all.get(i % all.size());
             owner.execute("SAVEPOINT before");
             String change = spoiled.change(one);
-            // some as where there are too many histories to compare them all at once
+            // some runs use small batches, as when there are too many streams to compare at once
             int atATime = i % SHARED == 0 ? 2 : Integer.MAX_VALUE;
             List<Difference> found = records.differences(it -> one.kinds().contains(it.name()), atATime);
             if (found.stream().noneMatch(it -> it.seq() > 0 || it.path() != null)) {

@@ -40,7 +40,7 @@ class RestoredAuditLogIT {
     @BeforeEach
     void begin() {
         auditLog = new TamperableAuditLog(data);
-        // many others, so that most checkpoints build upon an earlier one
+        // many other streams, so that most checkpoints build on an earlier one
         auditLog.record(IntStream.range(0, 40)
                 .mapToObj(i -> AuditStream.initiative(UUID.randomUUID()))
                 .toList());

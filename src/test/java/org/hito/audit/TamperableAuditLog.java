@@ -62,13 +62,13 @@ final class TamperableAuditLog implements AutoCloseable {
         return owned;
     }
 
-    /** As after a stop or a kill: nothing is left but database and folder. */
+    /** Starts as after a stop or a kill, when only the database and the folder remain. */
     void start() {
         open();
         checkpoints.make();
     }
 
-    /** The same as the application starts. Answers the last checkpoint of a run that came to no end. */
+    /** Starts as the application does. Returns the last checkpoint of a run that did not end cleanly. */
     Optional<Checkpoints.Checkpoint> run() {
         open();
         return checkpoints.begin();
@@ -86,7 +86,7 @@ final class TamperableAuditLog implements AutoCloseable {
         checkpoints = new Checkpoints(data, heads, jdbc, transaction(), json, clock);
     }
 
-    /** Another copy of the application that starts on the same database, with a folder of its own. */
+    /** Starts another instance on the same database, with its own folder. */
     Checkpoints copy(Path folder) {
         return copy(folder, application);
     }
@@ -121,7 +121,7 @@ final class TamperableAuditLog implements AutoCloseable {
         }
     }
 
-    /** One entry in each, at once. */
+    /** Records one entry in each stream, in a single transaction. */
     void record(List<AuditStream> streams) {
         transaction()
                 .executeWithoutResult(
@@ -132,7 +132,7 @@ final class TamperableAuditLog implements AutoCloseable {
         transaction().executeWithoutResult(status -> auditLog.record(entry));
     }
 
-    /** As the first released versions wrote them: one commitment to all values together. */
+    /** Records an entry in the format of the first releases: one commitment for all values together. */
     void recordAsBefore(AuditStream stream, Map<String, Object> data) {
         record(AuditEntry.of(stream, "test.before"));
         Map<String, Object> last = owner.queryForMap(
@@ -204,7 +204,7 @@ final class TamperableAuditLog implements AutoCloseable {
         return new AuditLogVerifier(new JdbcTemplate(application), json, checkpoints, clock).verifyAll();
     }
 
-    /** Takes the triggers away, as only the owner can. */
+    /** Runs SQL with the triggers disabled, as only the database owner can. */
     void asOwner(String sql, Object... values) {
         owner.execute("ALTER TABLE audit_entry DISABLE TRIGGER USER");
         owner.execute("ALTER TABLE audit_value DISABLE TRIGGER USER");
@@ -212,7 +212,7 @@ final class TamperableAuditLog implements AutoCloseable {
         owner.update(sql, values);
     }
 
-    /** Replaces all entries behind a number by others that are chained rightly. */
+    /** Replaces all entries after a number with correctly chained ones. */
     void rewrite(AuditStream stream, long behind, String... events) {
         for (String table : List.of("audit_value", "audit_entry")) {
             asOwner("DELETE FROM " + table + " WHERE stream = ? AND seq > ?", stream.name(), behind);
@@ -228,14 +228,14 @@ final class TamperableAuditLog implements AutoCloseable {
         append(stream, events);
     }
 
-    /** Puts entries at the end that are chained rightly. The key of the application is not the owner's. */
+    /** Appends correctly chained entries without a signature, because the owner does not have the application's key. */
     void append(AuditStream stream, String... events) {
         appendAsCopy(data.resolve("nobody"), stream, events);
         asOwner("DELETE FROM audit_commit WHERE public_key = ?", (Object)
                 new CachedSigningKey(data.resolve("nobody")).current().encodedPublicKey());
     }
 
-    /** The same signed by a key of the owner's own, as a copy of the application would. */
+    /** Appends entries signed with the owner's own key, as another instance would. */
     void appendAsCopy(Path made, AuditStream stream, String... events) {
         for (String event : events) {
             new ChainWriter(owner, new CachedSigningKey(made))
@@ -244,7 +244,7 @@ final class TamperableAuditLog implements AutoCloseable {
         }
     }
 
-    /** Entries with their values, to be put back exactly. */
+    /** Returns the entries with their values, so that they can be restored exactly. */
     List<Map<String, Object>> rows(AuditStream stream) {
         return owner.queryForList(
                 "SELECT e.*, v.salt, v.data FROM audit_entry e JOIN audit_value v USING (stream, seq) WHERE stream = ? ORDER BY seq",

@@ -86,7 +86,7 @@ class ThousandChangesIT {
         void with(TransactionTemplate transaction, JdbcTemplate owner) throws Exception;
     }
 
-    /** Nothing of it stays. No trigger and no reference hinders the owner, who could take them away. */
+    /** Runs the work and rolls it back. Triggers and foreign keys do not stop the owner, who could drop them. */
     private void undone(Work work) throws Exception {
         try (Connection connection = TestPostgres.asSuperuser(url)) {
             SingleConnectionDataSource source = new SingleConnectionDataSource(connection, true);
@@ -108,7 +108,7 @@ class ThousandChangesIT {
         }
     }
 
-    /** Another look at the same checkpoints, whose files are thrown away with what was changed. */
+    /** A separate verification on a copy of the checkpoints, which is discarded along with the changes. */
     private final class Look {
 
         private final JdbcTemplate owner;
@@ -174,7 +174,7 @@ class ThousandChangesIT {
         assertThat(unnamed).isEmpty();
     }
 
-    /** The program names the first thing that is wrong, so one at a time is changed. */
+    /** The verifier reports only the first problem, so the changes are made one at a time. */
     @Test
     void changes_of_a_proof_are_named_without_this_server() throws Exception {
         UUID round = new JdbcTemplate(database)

@@ -19,7 +19,7 @@ import org.springframework.util.FileSystemUtils;
 /** Runs each benchmark with its reference system, one section of the results table at a time. */
 final class AllBenchmarks {
 
-    /** Parts by their names, for whoever works on one of them. */
+    /** Selects benchmarks by name, for working on just one of them. */
     private static final Pattern WANTED =
             Pattern.compile(System.getProperty("hito.bench.only", ""), Pattern.CASE_INSENSITIVE);
 
@@ -30,9 +30,9 @@ final class AllBenchmarks {
     private final List<Exception> failures = new ArrayList<>();
 
     /**
-     * @param small data folder with the demonstration
-     * @param full one that has grown from it until its lists fill their pages
-     * @param large one that has grown far more
+     * @param small the data folder with the demo data
+     * @param full a folder enlarged until every list fills its page
+     * @param large a folder enlarged much further
      */
     AllBenchmarks(Table table, Path small, Path full, Path large) {
         this.table = table;
@@ -41,14 +41,14 @@ final class AllBenchmarks {
         this.large = large;
     }
 
-    /** Answers what could not be measured. */
+    /** Runs the benchmarks and returns the failures of those that could not be measured. */
     List<Exception> measure() throws Exception {
         attempt("Starts", () -> Starts.measure(table, small));
         try (Server few = Server.hito(small)) {
             attempt("People at once", () -> Crowd.measure(table, few));
             long checkpoints = checkpoints();
             try (Server many = Server.hito(large)) {
-                // a trail that has grown is checked whole once; nothing else is to be measured meanwhile
+                // an enlarged audit log is verified in full once; measure nothing else meanwhile
                 Awaitility.await()
                         .atMost(Duration.ofMinutes(20))
                         .pollInterval(Duration.ofSeconds(1))
@@ -58,7 +58,7 @@ final class AllBenchmarks {
                 attempt("What a page weighs", () -> weight(few));
                 attempt("Beside the engine", () -> besideTheEngine(few, many));
             }
-            // last, for it leaves one person with the tasks of thousands of initiatives
+            // runs last, because it leaves one person with the tasks of thousands of initiatives
             attempt("Two instances", this::twoInstances);
         }
         return failures;
@@ -66,8 +66,7 @@ final class AllBenchmarks {
 
     private void pages(Server few, Server many) throws Exception {
         try (Server enough = Server.hito(full)) {
-            // the first time meanwhile: a minute after its start a server looks through the entries that it has not
-            // seen yet
+            // the first pass overlaps with the scan of new entries that a server runs a minute after its start
             for (int i = 0; i < 2; i++) {
                 Crowd.warm(many);
                 Crowd.warm(enough);
@@ -92,7 +91,7 @@ final class AllBenchmarks {
 
     private Server copy(String name) throws Exception {
         Path data = small.resolveSibling(name);
-        // votes are sealed with keys that both know
+        // both instances need the keys that seal secret votes
         Path keys = small.resolve("secret-votes");
         if (Files.exists(keys)) {
             FileSystemUtils.copyRecursively(keys, data.resolve("secret-votes"));
@@ -104,7 +103,7 @@ final class AllBenchmarks {
         void measure() throws Exception;
     }
 
-    /** What fails is told at the end; the rest is measured all the same. */
+    /** Failures are reported at the end, and the other benchmarks still run. */
     private void attempt(String name, Part part) throws IOException {
         if (!WANTED.matcher(name).find()) {
             return;
@@ -123,7 +122,7 @@ final class AllBenchmarks {
         }
     }
 
-    /** The engine has databases of its own on the servers of both, so that nobody's is better than the other's. */
+    /** The plain engine gets its own databases on the same two servers, so that neither side has a better server. */
     void besideTheEngine(Server few, Server many) throws Exception {
         try (Server engineWithFew = engine(small);
                 Server engineWithMany = engine(large)) {

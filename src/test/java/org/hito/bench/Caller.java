@@ -18,7 +18,7 @@ final class Caller {
     private final String base;
     private final String bearer;
 
-    /** @param bearer what proves who calls, or nothing */
+    /** @param bearer the caller's credentials, or empty for none */
     Caller(Server server, String bearer) {
         this(HttpClient.newHttpClient(), server, bearer);
     }
@@ -29,12 +29,12 @@ final class Caller {
         this.bearer = bearer;
     }
 
-    /** The same client at another copy. */
+    /** Returns the same client for another instance. */
     Caller at(Server server) {
         return at(server, bearer);
     }
 
-    /** The same client at a server that knows it by something else. */
+    /** Returns the same client for a server that needs other credentials. */
     Caller at(Server server, String known) {
         return new Caller(client, server, known);
     }
@@ -47,7 +47,7 @@ final class Caller {
         return send(request(path).header("Content-Type", "application/json").POST(BodyPublishers.ofString(json)));
     }
 
-    /** Whether it was done; somebody else may have been quicker. */
+    /** Returns whether the request succeeded. Another client may have been faster. */
     boolean isTaken(String path, String json) throws IOException, InterruptedException {
         HttpRequest request = request(path)
                 .header("Content-Type", "application/json")

@@ -22,21 +22,21 @@ final class Copies implements AutoCloseable {
 
     static final int CLIENTS = 4;
 
-    /** Java translates a method for good once it has run 5,000 times. */
+    /** The JIT compiler fully optimises a method after 5,000 calls. */
     private static final int WARM = 90;
 
     private static final int TURNS = 81;
 
-    /** Five in a hundred are to be told apart, and one turn differs from the next by twenty. */
+    /** Long enough to detect a difference of 5% when consecutive turns vary by 20%. */
     private static final Duration PATIENCE = Duration.ofMinutes(8);
 
     private static final int OF_A_SIDE = CLIENTS * 15;
     private static final int CONTESTED = 20;
 
-    /** What completes a task. */
+    /** The request that completes a task. */
     private record Post(String path, String body) {}
 
-    /** @param prepared the tasks of its database */
+    /** @param prepared the prepared tasks in the instance's database */
     private record Copy(Caller caller, Callable<Post> preparer, Queue<Post> prepared) {}
 
     private final ExecutorService threads = Executors.newFixedThreadPool(CLIENTS);
@@ -89,7 +89,7 @@ final class Copies implements AutoCloseable {
                 aSecond[2] / aSecond[0]);
     }
 
-    /** Each client stays with one copy, as its connection does behind a balancer. */
+    /** Each client stays with one instance, as its connection would behind a load balancer. */
     private double complete(List<Copy> side) throws Exception {
         AtomicInteger left = new AtomicInteger(OF_A_SIDE);
         List<Callable<String>> clients = new ArrayList<>();
@@ -106,7 +106,10 @@ final class Copies implements AutoCloseable {
         return Completions.aSecond(threads, clients) * OF_A_SIDE / CLIENTS;
     }
 
-    /** For all sides of a turn at once: preparing takes longer than completing, and the machine changes its pace meanwhile. */
+    /**
+     * Prepares tasks for all sides of a turn at once, because preparing takes longer than completing and the machine's speed
+     * drifts meanwhile.
+     */
     private void prepare(List<List<Copy>> sides) throws Exception {
         List<Callable<Boolean>> preparing = new ArrayList<>();
         for (List<Copy> sharing : List.of(all.subList(0, 2), all.subList(2, all.size()))) {
@@ -115,7 +118,7 @@ final class Copies implements AutoCloseable {
                     .count();
             int ready = sharing.get(0).prepared.size();
             for (int i = ready; i < asking * OF_A_SIDE; i++) {
-                // both prepare, whoever completes
+                // both instances prepare tasks, regardless of which one completes them
                 Copy copy = sharing.get(i % sharing.size());
                 preparing.add(() -> copy.prepared.add(copy.preparer.call()));
             }
@@ -125,7 +128,7 @@ final class Copies implements AutoCloseable {
         }
     }
 
-    /** Both copies are asked for the same task at once. */
+    /** Both instances are asked to complete the same task at the same time. */
     void noneTwice() throws Exception {
         for (int i = 0; i < CONTESTED; i++) {
             Post task = first.preparer.call();

@@ -21,16 +21,16 @@ final class Crowd {
 
     private static final int PEOPLE = 50;
     private static final int READERS = 500;
-    /** Java goes on translating what is used most for some minutes; a server works for weeks. */
+    /** The JIT compiler optimises hot code for some minutes, whereas a real server runs for weeks. */
     private static final Duration WARM = Duration.ofSeconds(90);
 
     private static final Duration LONG = Duration.ofSeconds(60);
     private static final Duration READING = Duration.ofSeconds(20);
 
-    /** Who comes in at the same time: a password takes a tenth of a second of a core. */
+    /** The number of concurrent sign-ins. A password check takes a tenth of a second on one core. */
     private static final int DOORS = 4;
 
-    /** Who is there, as often as in a community: most work on initiatives, some decide, few look on. */
+    /** The users, in the proportions of a real community: most work on initiatives, some decide, a few only read. */
     private static final List<String> WHO = List.of(
             "director",
             "director",
@@ -43,12 +43,15 @@ final class Crowd {
             "auditor",
             "advisor1");
 
-    /** @param paths pages that are for them; what is opened often is there more than once */
+    /** @param paths the pages that the person may open; frequently used ones are listed more than once */
     private record Visit(Person person, List<String> paths) {}
 
     private Crowd() {}
 
-    /** A server that has just started is slower than one that has worked, whatever its data: twice this is what {@link #measure} does. */
+    /**
+     * Warms up a server, which is slower after its start regardless of its data. Two calls equal the load of
+     * {@link #measure}.
+     */
     static void warm(Server server) throws Exception {
         open(visits(server, PEOPLE), WARM.plus(LONG).dividedBy(2), Duration.ZERO);
     }
@@ -77,7 +80,7 @@ final class Crowd {
 
     private static List<Visit> visits(Server server, int people) throws Exception {
         String initiative = Pages.initiative(new Person(server, "director"));
-        // what people open most stands there most
+        // the most used pages are listed most often
         List<String> paths = List.of(
                 "/",
                 "/",
@@ -118,9 +121,9 @@ final class Crowd {
     }
 
     /**
-     * Nanoseconds of each page.
+     * Returns the time of each page in nanoseconds.
      *
-     * @param reading how long a page is read before the next, on average
+     * @param reading the average pause between two pages
      */
     private static double[] open(List<Visit> visits, Duration time, Duration reading) throws Exception {
         Queue<Double> took = new ConcurrentLinkedQueue<>();
@@ -130,10 +133,10 @@ final class Crowd {
             List<Callable<Void>> work = new ArrayList<>();
             for (int i = 0; i < visits.size(); i++) {
                 Visit visit = visits.get(i);
-                // neighbours of a Random all begin alike
+                // Random gives similar first values for adjacent seeds
                 SplittableRandom choice = new SplittableRandom(i);
                 work.add(() -> {
-                    // they did not all come in the same moment
+                    // users do not all arrive at the same moment
                     long next = System.nanoTime() + pause(choice, reading);
                     while (next < end) {
                         TimeUnit.NANOSECONDS.sleep(next - System.nanoTime());

@@ -19,18 +19,18 @@ final class Filters {
     private static final Pattern OPTION = Pattern.compile("<option([^>]*)>");
     private static final Pattern INPUT = Pattern.compile("<input([^>]*)>");
 
-    /** Words that many have or none, short ones, and two that many have together or none. */
+    /** Search terms: common words, one without matches, short words, and pairs that occur together often or never. */
     private static final List<String> WORDS =
             List.of("energia", "montajes", "xylofon", "de la", "energia electrica", "energia turismo");
 
     private static final int OPTIONS = 8;
 
-    /** Asks for the same page as it stood, which {@link Links} does. */
+    /** The as-of parameter, which {@link Links} already covers. */
     private static final String EARLIER_DAY = "at";
 
     private Filters() {}
 
-    /** @param path of the page, where a form leads that names no other */
+    /** @param path the page's path, used for forms without an action */
     static Stream<String> on(String path, String page) {
         return FORM.matcher(page).results().flatMap(form -> {
             String action = attribute(form, "action").orElse(path).replaceFirst("[?#].*", "");

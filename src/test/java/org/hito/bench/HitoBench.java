@@ -25,10 +25,10 @@ class HitoBench {
     private static final Path FULL = ALL.resolve("full");
     private static final Path LARGE = ALL.resolve("large");
 
-    /** How many times the demonstration the large data are; fewer for a quick look. */
+    /** The size of the large data as a multiple of the demo data. Lower it for a quick run. */
     private static final int TIMES = Integer.getInteger("hito.bench.times", 700);
 
-    /** From so many times the demonstration on, every list fills its page. */
+    /** From this multiple of the demo data on, every list fills its page. */
     private static final int TIMES_OF_FULL = 25;
 
     private static Duration firstStart;

@@ -20,21 +20,21 @@ import org.springframework.web.util.HtmlUtils;
 /** Finds pages by following links, because a hand-written list would miss some. */
 public final class Links {
 
-    /** Answers the page, if the reader may open it. */
+    /** Returns the page, if the reader may open it. */
     public interface Reader {
         Optional<String> page(String path) throws Exception;
     }
 
-    /** What pages have that can be read as of an earlier day. */
+    /** Marks the pages that can be read as of an earlier date. */
     private static final String ASKS_FOR_DAY = "name=\"at\"";
 
     private static final Pattern LINK = Pattern.compile("(?:href|hx-get)=\"(/[^\"#]*)");
 
-    /** Files, what changes how all later pages look, and what computes on demand. */
+    /** Links to skip: files, settings that change all later pages, and pages that compute on demand. */
     private static final Pattern APART = Pattern.compile(
             "^/(assets|api)|^[^?]*\\.[a-z]+($|\\?)|[?&](lang|theme|format|export|whole)=|/(sign-out|content|duplicates|everything)|verif|proof|download");
 
-    /** Below the menu each kind of page is opened by so many of all readers. */
+    /** How many readers open each kind of page below the menu. */
     private static final int READERS_OF_KIND = 2;
 
     private final Map<String, Integer> opened = new HashMap<>();
@@ -42,7 +42,7 @@ public final class Links {
     private final List<String> first;
     private final int readersOfKind;
 
-    /** From the start pages on. */
+    /** Follows links from the start pages. */
     public Links() {
         this(READERS_OF_KIND);
     }
@@ -52,7 +52,7 @@ public final class Links {
         this(List.of("/", "/public"), readersOfKind);
     }
 
-    /** @param first pages from which links are followed: of each kind the one is opened that lies nearest to them */
+    /** @param first the pages from which links are followed; of each kind, the page fewest links away is opened */
     public Links(List<String> first) {
         this(first, READERS_OF_KIND);
     }
@@ -62,7 +62,7 @@ public final class Links {
         this.readersOfKind = readersOfKind;
     }
 
-    /** One page of each kind that the reader comes to, also as it stood some days ago. */
+    /** Returns one page of each kind that the reader can reach, also as of some days ago. */
     public List<Page> follow(String name, Reader reader) throws Exception {
         List<Page> found = new ArrayList<>();
         Set<String> kinds = new HashSet<>();
@@ -92,7 +92,7 @@ public final class Links {
         return path.replaceAll("[0-9a-f]{8}-[0-9a-f-]{27}", "{id}");
     }
 
-    /** Without ids, numbers and the values of its parameters. */
+    /** Returns the path without ids, numbers and parameter values. */
     private static String kind(String path) {
         String[] parts = path.split("\\?", 2);
         String place = withoutIds(parts[0])

@@ -28,7 +28,7 @@ final class OpenTasks {
     private static final String ALIVE = "/actuator/health/liveness";
     private static final String THEIRS = "/task?maxResults=25&assignee=" + EngineRest.ASSIGNEE;
 
-    /** A director's, for the copies are to be the same person's. */
+    /** Selects a director's task, so that its copies belong to the same person. */
     private static final String IN_HITO =
             """
             SELECT (SELECT t.id FROM inbox_task t JOIN inbox_audience a ON a.task = t.id
@@ -53,7 +53,7 @@ final class OpenTasks {
 
     private OpenTasks() {}
 
-    /** Makes as many as are missing. */
+    /** Adds open tasks until there are as many as wanted. */
     static void fillHito(Path data, int wanted) throws Exception {
         fill(new ServedDatabase(data), TestServer.DATABASE, IN_HITO, TASK_IN_HITO, wanted);
     }
@@ -79,7 +79,7 @@ final class OpenTasks {
             if (open < wanted) {
                 LargeData.grow(superuser, wanted - open + 1, one, columns);
                 try (Statement statement = superuser.createStatement()) {
-                    // PostgreSQL does so itself within a minute, and would be measured before
+                    // otherwise the measurement would run before PostgreSQL does this itself, within a minute
                     statement.execute("ANALYZE");
                 }
             }
@@ -87,8 +87,8 @@ final class OpenTasks {
     }
 
     /**
-     * @param few Hito with few open tasks, many with many
-     * @param engines the engine's REST interface with few, and with many
+     * @param few Hito with few open tasks; {@code many} has many
+     * @param engines the engine's REST API with few open tasks, and with many
      */
     static void measure(Table table, Server few, Server many, List<Server> engines) throws Exception {
         Caller hitoFew = new Caller(few, new ReadyTasks(few.port).bearer());

@@ -14,7 +14,10 @@ import org.hito.bench.Row.Aim;
 final class Pages {
 
     private static final Aim AIM = Aim.atMost(1.5);
-    /** Many of them nobody has opened before: what Java has not translated yet says nothing of the data. */
+    /**
+     * Warm-up requests. Many pages have not been opened before, and code that is not yet JIT-compiled would hide the effect
+     * of the data size.
+     */
     private static final int WARM = 40;
 
     private static final int TURNS = 41;
@@ -31,7 +34,7 @@ final class Pages {
         this.large = large;
     }
 
-    /** @param page what it is called in the table */
+    /** The page's name is its label in the result table. */
     record Page(String name, String by, String path) {}
 
     void measure(Table table) throws Exception {
@@ -89,7 +92,7 @@ final class Pages {
         return pages;
     }
 
-    /** One that both have. */
+    /** Returns the path of an initiative that exists on both servers. */
     static String initiative(Person person) throws IOException, InterruptedException {
         Matcher link = INITIATIVE.matcher(person.body("/initiatives"));
         if (!link.find()) {

@@ -49,7 +49,7 @@ final class Person {
         }
     }
 
-    /** Nanoseconds until the whole page is there; nobody waits longer than {@link #PATIENCE}. */
+    /** Returns the nanoseconds until the whole page has arrived, at most {@link #PATIENCE}. */
     double open(String path) throws IOException, InterruptedException {
         long begin = System.nanoTime();
         try {
@@ -60,7 +60,7 @@ final class Person {
         return System.nanoTime() - begin;
     }
 
-    /** Those pages that are for them. */
+    /** Returns the pages that this person may open. */
     Set<String> openOf(Set<String> paths) throws IOException, InterruptedException {
         Set<String> open = new HashSet<>();
         for (String path : paths) {
@@ -71,7 +71,7 @@ final class Person {
         return open;
     }
 
-    /** Nothing where it is no page, or none for them. */
+    /** Empty if the response is not a page, or this person may not open it. */
     Optional<String> page(String path) throws IOException, InterruptedException {
         HttpResponse<String> answer = client.send(request(path).build(), BodyHandlers.ofString());
         boolean page = answer.statusCode() == 200

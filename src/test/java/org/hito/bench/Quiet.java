@@ -14,7 +14,7 @@ import org.hito.platform.database.ServedDatabase;
 /** Waits for two idle cores, so that a server's background work after its data have grown is not measured as page time. */
 final class Quiet {
 
-    /** Of all cores; asking takes a little of them itself. */
+    /** The idle threshold, as a share of all cores. Polling itself uses a little. */
     private static final double IDLE = 0.2;
 
     private static final String AT_WORK =
@@ -22,7 +22,7 @@ final class Quiet {
 
     private Quiet() {}
 
-    /** @param data folder of the server whose database is waited for */
+    /** @param data the data folder of the server whose database must become idle */
     static void await(Path data) throws Exception {
         OperatingSystemMXBean machine = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
         try (Connection superuser = new ServedDatabase(data).superuser("postgres")) {

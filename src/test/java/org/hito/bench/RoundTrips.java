@@ -17,7 +17,7 @@ import org.springframework.context.annotation.Bean;
 @TestConfiguration(proxyBeanMethods = false)
 class RoundTrips {
 
-    /** Clocks and jobs send theirs beside it, and nobody waits for these. */
+    /** Per thread, to exclude the statements of timers and jobs, for which no user waits. */
     private static final ThreadLocal<List<String>> SENT = new ThreadLocal<>();
 
     static List<String> of(Runnable work) {

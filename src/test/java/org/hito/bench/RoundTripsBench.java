@@ -28,7 +28,7 @@ import tools.jackson.databind.node.ObjectNode;
 @OwnContext("counts round trips in the data source")
 class RoundTripsBench {
 
-    /** Stock engine with full history and two variables. */
+    /** The round trips of the stock engine with full history and two variables. */
     private static final int STOCK_COMPLETE = 26;
 
     @Autowired
@@ -92,7 +92,7 @@ class RoundTripsBench {
         });
     }
 
-    /** The counts as they are; whoever raises one says why in the commit, and writes it into src/docs/reference/measures.md. */
+    /** The current counts. If you raise one, explain why in the commit and update src/docs/reference/measures.md. */
     private static final int COMPLETE = 18;
 
     private static final int BALLOT = 25;

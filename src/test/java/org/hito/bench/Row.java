@@ -12,7 +12,7 @@ import java.util.function.DoubleFunction;
  */
 record Row(String name, String ours, String beside, double ratio, Aim aim, double control) {
 
-    /** A limit that a ratio may not pass, to one side or the other. */
+    /** An upper or lower limit for a ratio. */
     record Aim(double limit, boolean atLeast) {
 
         static Aim atLeast(double limit) {

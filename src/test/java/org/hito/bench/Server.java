@@ -25,13 +25,13 @@ import org.hito.testing.ChildJvm;
 final class Server implements AutoCloseable {
 
     static final Path JAR = Path.of("target", "hito.jar");
-    /** What the start makes ready lies here instead of beside the data. */
+    /** The files that the start script prepares go here instead of next to the data. */
     static final Path READY = JAR.resolveSibling("ready");
 
     static final Path START = Path.of("src", "packaging", "start.sh");
     private static final Path SERVICE = START.resolveSibling("hito.service");
     private static final Pattern OPTIONS = Pattern.compile("Environment=\"?HITO_JAVA=([^\"]+)\"?");
-    /** What Hito answers while it plays the demonstration. */
+    /** The status that Hito returns while it creates the demo data. */
     private static final int NOT_YET = 503;
 
     private static final Duration PATIENCE = Duration.ofMinutes(15);
@@ -40,7 +40,7 @@ final class Server implements AutoCloseable {
     private final Path log;
     final int port;
 
-    /** From the start of the process to the first answer. */
+    /** The time from the start of the process to the first response. */
     final Duration start;
 
     private Server(List<String> command, int port, String page, Path log) throws IOException, InterruptedException {
@@ -76,7 +76,7 @@ final class Server implements AutoCloseable {
         }
     }
 
-    /** Another copy of the application, on the database that the first one has brought. */
+    /** Starts another instance on the embedded database of the first. */
     static Server copyOf(Path first, Path data) throws IOException, InterruptedException {
         return hito(data, new ServedDatabase(first).settings());
     }
@@ -85,7 +85,7 @@ final class Server implements AutoCloseable {
         return hito(data, List.of());
     }
 
-    /** As the service file starts it. */
+    /** Starts Hito as the service file does. */
     static Server hito(Path data, List<String> settings) throws IOException, InterruptedException {
         return hito(List.of("sh", START.toString()), data, settings);
     }
@@ -117,7 +117,7 @@ final class Server implements AutoCloseable {
         int port = freePort();
         List<String> command = new ArrayList<>(start);
         command.addAll(List.of("--server.address=127.0.0.1", "--server.port=" + port, "--hito.data-dir=" + data));
-        // what comes by itself some minutes after a start would meet one side of a row, and not the other
+        // background jobs that begin some minutes after a start would affect only one side of a comparison
         command.addAll(List.of("--hito.checks.after=12h", "--hito.steps.keep=0"));
         // a benchmark is one address and a few people at full speed: the limits are checked but never reached
         Stream.of("public-per-minute", "uploads-per-hour", "exports-per-hour")
@@ -126,7 +126,7 @@ final class Server implements AutoCloseable {
         return new Server(command, port, "/sign-in", data.resolveSibling(data.getFileName() + ".log"));
     }
 
-    /** @param page that answers once it is up */
+    /** @param page a page that responds once the server is up */
     static Server of(Class<?> main, String page, Path log, String... args) throws IOException, InterruptedException {
         int port = freePort();
         List<String> command = new ArrayList<>(options());
@@ -136,7 +136,7 @@ final class Server implements AutoCloseable {
         return new Server(command, port, page, log);
     }
 
-    /** Those of the service file, for whatever is measured beside Hito as well. */
+    /** The JVM options of the service file, also used for the programs that Hito is compared with. */
     private static List<String> options() throws IOException {
         return Files.readAllLines(SERVICE).stream()
                 .map(OPTIONS::matcher)
@@ -161,14 +161,14 @@ final class Server implements AutoCloseable {
                     return;
                 }
             } catch (IOException notYet) {
-                // nobody listens so far
+                // the server is not listening yet
             }
             process.waitFor(50, TimeUnit.MILLISECONDS);
         }
         throw new IllegalStateException("No answer from " + page + ":\n" + Files.readString(log));
     }
 
-    /** Resident memory in MiB, of the application without its database; 0 where the system does not tell. */
+    /** The application's resident memory in MiB, without its database; 0 if the system does not report it. */
     long resident() throws IOException {
         Path status = Path.of("/proc", String.valueOf(process.pid()), "status");
         return Files.exists(status)

@@ -36,19 +36,19 @@ final class SlowestPage {
     private static final List<String> READERS =
             List.of("director", "auditor", "chair", "secretary", "council1", "professional", "advisor1", "admin");
 
-    /** An export, and a comparison that shows its progress. */
+    /** Pages that compute on demand: an export, and a comparison that shows its progress. */
     private static final Set<String> ON_DEMAND = Set.of("/audit/clues.json?clue=SAME_FIRM", "/actors/duplicates");
 
     private static final String AT = "?at=";
 
-    /** Also opened as they stood half a year ago. */
+    /** Pages that are also opened as of six months ago. */
     private static final Set<String> THEN =
             Set.of("director /initiatives/{one}", "director /bodies/{council}", "auditor /initiatives/{one}/dossier");
 
-    /** Links are followed from these as well: behind others of their kind less lies, and some kinds of pages are missing. */
+    /** Links are also followed from these pages. Others of their kind lead to less data and miss some kinds of pages. */
     private static final Set<String> LARGEST = Set.of("director /initiatives/{one}", "director /bodies/{council}");
 
-    /** Filters that make a file or a proof, and an auditor's search for words, which shows its progress. */
+    /** Filters to skip: those that produce a file or a proof, and the audit text search, which shows its progress. */
     private static final Pattern FILTERS_APART = Pattern.compile(
             "^[^?]*(\\.[a-z]+\\?|making|export|verif|proof|erasure|duplicates)|^/audit/search\\?words=(?!energia$|xylofon$)");
 

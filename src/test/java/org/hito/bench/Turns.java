@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 /** Measures several things alternately, so that other load on the machine affects them equally. */
 final class Turns {
 
-    /** Work that answers how much it took, or how much came of it. */
+    /** Work that returns its cost or its throughput. */
     interface Work {
         double measure() throws Exception;
     }
@@ -20,28 +20,29 @@ final class Turns {
         void make() throws Exception;
     }
 
-    /** What takes longer gets fewer turns. */
+    /** The time limit. Slower work gets fewer turns. */
     private static final Duration PATIENCE = Duration.ofSeconds(90);
 
     private static final int FEWEST = 3;
 
     private Turns() {}
 
-    /** The median of each, after some turns that only warm up. */
+    /** Returns the median of each piece of work, after some warm-up turns. */
     static double[] medians(int warm, int turns, List<Work> all) throws Exception {
         return medians(warm, turns, PATIENCE, all);
     }
 
-    /** @param patience after which no more turns are begun */
+    /** @param patience the time after which no more turns begin */
     static double[] medians(int warm, int turns, Duration patience, List<Work> all) throws Exception {
         round(warm, 1, patience, () -> {}, all);
         return medians(round(turns, FEWEST, patience, () -> {}, all));
     }
 
     /**
-     * The median of each, had the machine kept one pace: it changes by more from turn to turn than the sides differ within one.
+     * Returns the median of each piece of work, corrected for the machine's speed, which varies more between turns than the
+     * sides differ within one.
      *
-     * @param before each turn, and not measured
+     * @param before runs before each turn and is not measured
      */
     static double[] atOnePace(int turns, Duration patience, Preparation before, List<Work> all) throws Exception {
         List<double[]> seen = round(turns, FEWEST, patience, before, all);
@@ -73,7 +74,7 @@ final class Turns {
         while (seen.size() < turns && (seen.size() < fewest || System.nanoTime() < end)) {
             before.make();
             double[] turn = new double[all.size()];
-            // what follows work of its own server is a fifth quicker, so none always follows the same
+            // work is a fifth faster after other work on the same server, so the order is shuffled
             Collections.shuffle(order, chance);
             for (int next : order) {
                 turn[next] = all.get(next).measure();

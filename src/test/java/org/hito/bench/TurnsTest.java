@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class TurnsTest {
 
-    /** Each side by itself has the medians 200 and 90: a disturbance has met one of them in the turn of the middle pace. */
+    /** Uncorrected, the medians are 200 and 90, because one side was disturbed in the turn of medium speed. */
     @Test
     void aMachineThatChangesItsPaceDoesNotChangeTheRatio() throws Exception {
         double[][] turns = {{100, 90}, {200, 80}, {300, 270}};

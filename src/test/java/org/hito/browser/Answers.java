@@ -12,7 +12,10 @@ final class Answers {
 
     private static final int MOST_TRIES = 5;
 
-    /** Answers what is still asked: the first option, today, a text, a number that fits on the second try. */
+    /**
+     * Fills in the remaining required fields with the first option, today's date, a text, or a number that is valid on the
+     * second try.
+     */
     private static final String ANSWER =
             """
             () => {
@@ -32,12 +35,12 @@ final class Answers {
             }
             """;
 
-    /** A long form is sent from its last part. */
+    /** A long form is submitted from its last section. */
     private static final String LAST_PART = "document.querySelector('.hf-steps li:last-child a')?.click()";
 
     private Answers() {}
 
-    /** Answers until the page goes on; what was answered stays after a refusal, so a few tries are enough. */
+    /** Fills in and submits the form until the page moves on. Answers survive a rejection, so a few tries are enough. */
     static void submit(Visitor visitor, String button) {
         String before = page(visitor);
         for (int attempt = 0; attempt < MOST_TRIES; attempt++) {
@@ -53,10 +56,10 @@ final class Answers {
                 before + ": " + visitor.page.locator("#form-errors").innerText());
     }
 
-    /** What is still asked, files where none is there yet. */
+    /** Fills in the remaining required fields, and uploads files where they are missing. */
     static void answer(Visitor visitor) {
         visitor.page.evaluate(ANSWER);
-        // A file that is kept at once takes its field out of those that still ask.
+        // A file is saved immediately, which removes its field from this selection.
         List<String> asking = visitor
                 .page
                 .locator("#form-fields .hf-field:not(:has(.hf-document)) > input[type=file][aria-required=true]")
@@ -69,7 +72,7 @@ final class Answers {
         }
     }
 
-    /** The same by somebody whose browser knows nothing but forms. */
+    /** Fills in and submits the form for a visitor without JavaScript. */
     static void submit(PlainVisitor visitor, PlainForm form) {
         String before = visitor.path();
         PlainForm next = form;
@@ -83,7 +86,7 @@ final class Answers {
         throw new AssertionError(before + ": " + visitor.errors());
     }
 
-    /** Without the place on it: a step of the form is none of its own. */
+    /** Returns the path without its fragment, because a step of the form is not a separate page. */
     private static String page(Visitor visitor) {
         return visitor.path().split("#")[0];
     }

@@ -237,7 +237,7 @@ class AuditorsQuestionsInBrowserIT {
         auditor.page.getByLabel(field).first().fill(words);
     }
 
-    /** The button beside what was typed last. */
+    /** Presses the button next to the last input. */
     private void send(String button) {
         press(auditor.page
                 .locator("main, .foot")
@@ -250,7 +250,7 @@ class AuditorsQuestionsInBrowserIT {
         auditor.press(what);
     }
 
-    /** What a link to a file brings. */
+    /** Downloads the file behind a link. */
     private byte[] take(String words) {
         click();
         return auditor.file(String.valueOf(link(words).first().getAttribute("href")));

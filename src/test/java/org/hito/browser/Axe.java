@@ -23,7 +23,7 @@ import java.util.Set;
  */
 class Axe {
 
-    /** Of some ninety; those for pages as a whole are not asked everywhere. */
+    /** More than this many of about ninety rules must run. The rules for whole pages do not run everywhere. */
     private static final int MOST_RULES = 50;
 
     private static final List<String> TAGS =
@@ -31,7 +31,7 @@ class Axe {
 
     private static final String SCRIPT = script();
 
-    /** A page as a whole has rules of its own. */
+    /** Some rules apply only to the page as a whole. */
     private static final String RUN =
             """
             async (kinds, [tags, fresh]) => {
@@ -44,10 +44,10 @@ class Axe {
             """;
 
     /**
-     * What the rules read of a page that is seen. Of each element that means something: what it is, what it lies in, what names it,
-     * and each attribute that says how it works. Of each text its colours and whether it is large; of what is pressed whether it is
-     * small for a finger; of what scrolls that it does. Of the page: its language and title, ids that are there twice, the order of
-     * headings, landmarks of one name, what lies in none. Each with the first place where it is so.
+     * Lists the features of a visible page that the rules examine, each with its first occurrence. For a meaningful element:
+     * its type, its container, the source of its name, and its behavioural attributes. For text: its colours and whether it
+     * is large. For a control: whether it is too small to tap. Also which elements scroll. For the page: its language and
+     * title, duplicate ids, heading order, landmarks with the same name, and content outside landmarks.
      */
     private static final String KINDS =
             """
@@ -121,12 +121,12 @@ class Axe {
             }
             """;
 
-    /** By the width of the screen, which decides what lies beside what: whatever passed there. */
+    /** The features that have already passed, by screen width, because the width determines the layout. */
     private static final Map<Integer, Set<Object>> PASSED = new HashMap<>();
 
     private Axe() {}
 
-    /** What a page breaks, each as its rule and the first place. */
+    /** Returns the page's violations, each as its rule and first location. */
     static List<?> violations(Page page, int width) {
         assertThat(page.frames()).as("frames of " + page.url()).hasSize(1);
         JSHandle kinds = page.evaluateHandle(KINDS);

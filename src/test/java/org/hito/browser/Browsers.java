@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  */
 class Browsers implements BeforeAllCallback {
 
-    /** First the one without windows, tabs and bars to draw: a page costs it half the work. */
+    /** The headless shell comes first: it draws no windows, tabs or bars, which halves the work per page. */
     private static final List<String> NAMES =
             List.of("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome", "chrome");
 

@@ -85,7 +85,7 @@ class CouncilInBrowserIT {
         }
     }
 
-    /** Those who voted first, so that their votes decide nothing while the base gets smaller. */
+    /** Members who have voted are recused first, so that their votes decide nothing as the voting base shrinks. */
     @Test
     @Order(4)
     void theSecretaryCallsTheBodyAgainWhenNobodyIsLeft() {
@@ -113,7 +113,7 @@ class CouncilInBrowserIT {
         return member.page.locator("textarea[name='conditions[0].text']");
     }
 
-    /** What a browser shows in the end; it waits where AssertJ does not. */
+    /** Playwright's assertions, which wait for the page, unlike AssertJ's. */
     private static LocatorAssertions onPage(Locator locator) {
         return PlaywrightAssertions.assertThat(locator);
     }

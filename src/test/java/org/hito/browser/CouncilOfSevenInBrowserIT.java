@@ -123,7 +123,7 @@ class CouncilOfSevenInBrowserIT {
         }
     }
 
-    /** The items of three milestones that have just been submitted, by their directors at a desk. */
+    /** Has directors submit three milestones, and returns their items. */
     private List<String> submitted() {
         CreationScene scene = beans.createBean(CreationScene.class).before(UUID.fromString(body()));
         List<String> items = new ArrayList<>();

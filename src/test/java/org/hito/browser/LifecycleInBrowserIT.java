@@ -57,7 +57,10 @@ class LifecycleInBrowserIT {
     @Autowired
     RecordCheck records;
 
-    /** The creation by pages and forms alone, since a browser goes one phase of it in the next test; the years by browser. */
+    /**
+     * The creation phases use plain form posts, since the next test covers one phase in a browser. The operating years use a
+     * browser.
+     */
     @Test
     void fromRegistrationThroughTwoYearsToAnOrderlyEnd() {
         PlainVisitor director = new PlainVisitor(port, as.session("director")).open("/initiatives/new");
@@ -97,7 +100,7 @@ class LifecycleInBrowserIT {
                 .isEmpty();
     }
 
-    /** The tasks on a phone, as one who has a hand free; time by the clock that is moved. */
+    /** The tasks are done on a phone, with one hand. Time passes by moving the clock. */
     @Test
     void oneConditionIsMetOnAPhoneAndTheOtherLapsesAndReopensItsMilestone() {
         String name = "Cacao de origen";

@@ -37,7 +37,7 @@ class LongFormInBrowserIT {
                     .press("button[value^='add:meetings']");
             director.page.fill("[name='meetings[1].attended']", "Antes");
 
-            // the click asks for the fields again, and typing goes on at once
+            // the click reloads the fields, and typing continues immediately
             director.page.evaluate(
                     """
                     () => {

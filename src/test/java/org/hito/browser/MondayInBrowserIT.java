@@ -83,7 +83,7 @@ class MondayInBrowserIT {
         return Visitor.withSession(port, Screen.DESK, as.session("director"));
     }
 
-    /** From the start page. */
+    /** Follows the links from the start page and returns the text of the last page. */
     private static String click(Visitor director, String... links) {
         director.open("/");
         for (String link : links) {

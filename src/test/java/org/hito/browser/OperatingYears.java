@@ -29,7 +29,7 @@ final class OperatingYears {
         this.path = "/initiatives/" + initiative;
     }
 
-    /** The director makes the advisory council real that was designed: a firm of the cluster, and who comes for it. */
+    /** The director founds the designed advisory council by choosing a firm of the cluster and its representative. */
     void nameAdviser(Visitor director, String name) {
         director.open(path + "/founding").press("main a.btn-primary[href^='/tasks/']");
         director.page.locator("select[name='seats[0].firm']").selectOption(first("seats[0].firm", director));
@@ -43,7 +43,7 @@ final class OperatingYears {
                 .evaluate("it => [...it.options].find(one => one.value && one.value !== 'LATER').value"));
     }
 
-    /** Everything that waits for the director; a step leads to the next one, and the page of the initiative to the first. */
+    /** Completes all of the director's open tasks. The initiative's page leads to the first, and each task to the next. */
     void work(Visitor director) {
         for (int step = 0; step < MOST_STEPS && waits(); step++) {
             if (!director.path().startsWith("/tasks/")) {
@@ -65,7 +65,7 @@ final class OperatingYears {
                 .isEmpty();
     }
 
-    /** An adviser reads the plan on a phone and says what to think of it. */
+    /** An adviser reads the plan on a phone and gives an opinion. */
     void advise(String username) {
         try (Visitor adviser = Visitor.withSession(port, Screen.PHONE, as.session(username))) {
             adviser.open("/inbox").press("main a[href='" + own(username) + "']");
@@ -81,7 +81,7 @@ final class OperatingYears {
                         String.class, path.split("/")[2], username);
     }
 
-    /** The council decides: its chair on a phone, from the start page; the others by the page alone. */
+    /** The council votes: the chair on a phone, from the start page, and the others with plain form posts. */
     void decide(String vote) {
         String round = "/rounds/"
                 + jdbc.queryForObject(

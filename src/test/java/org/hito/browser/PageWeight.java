@@ -17,12 +17,15 @@ import java.util.concurrent.atomic.AtomicLong;
 /** Measures the bytes transferred until a page has finished loading, including headers. */
 public final class PageWeight {
 
-    /** @param cold for a browser that comes for the first time, @param warm once more */
+    /**
+     * @param cold the bytes transferred on a first visit
+     * @param warm the bytes transferred on a repeat visit
+     */
     public record Bytes(long cold, long warm) {}
 
     private PageWeight() {}
 
-    /** Nothing where there is no browser. */
+    /** Empty if no browser is installed. */
     public static Optional<Bytes> of(int port, String person, String path) {
         Optional<Path> program = Browsers.program();
         if (program.isEmpty()) {

@@ -135,7 +135,7 @@ class PasskeyInBrowserIT {
                 .andExpect(status().isOk());
     }
 
-    /** Browsers know passkeys for names, not for addresses. */
+    /** Browsers support passkeys for host names, but not for IP addresses. */
     private Visitor withDevice(Screen screen) {
         Visitor visitor = new Visitor("http://localhost:" + port, screen);
         CDPSession devices = visitor.page.context().newCDPSession(visitor.page);

@@ -22,7 +22,7 @@ final class PlainForm {
 
     private static final String BOUNDARY = "----plain";
 
-    /** What is sent under a name, if it is on; a file is sent by {@link Answers#PDF}. */
+    /** A form field, which is submitted under its name if it is on. File fields send {@link Answers#PDF}. */
     private static final class Field {
         private final Element element;
         private final String type;
@@ -58,7 +58,7 @@ final class PlainForm {
             return type.equals("radio") || type.equals("checkbox");
         }
 
-        /** The first option, today, a text, a number that fits on the second try. */
+        /** Fills in the first option, today's date, a text, or a number that is valid on the second try. */
         void answer() {
             boolean wrong = of("aria-invalid").equals("true");
             if (type.equals("checkbox")) {
@@ -152,7 +152,7 @@ final class PlainForm {
         return this;
     }
 
-    /** Answers what must be answered, as somebody would who only wants to get on. */
+    /** Fills in only the required fields, like a user in a hurry. */
     PlainForm answer() {
         fields.stream().filter(it -> it.of("aria-required").equals("true")).forEach(Field::answer);
         Set<String> chosen = fields.stream()

@@ -41,7 +41,7 @@ final class PlainVisitor {
     private URI at;
     private INestableNode page;
 
-    /** Somebody who has not signed in. */
+    /** A visitor who has not signed in. */
     PlainVisitor(int port) {
         base = URI.create("http://127.0.0.1:" + port);
         http = HttpClient.newBuilder()
@@ -117,7 +117,7 @@ final class PlainVisitor {
                 .collect(Collectors.joining());
     }
 
-    /** The form that the page is about. */
+    /** Returns the page's main form. */
     PlainForm form() {
         return form(it -> all(it, "div").anyMatch(field -> "form-fields".equals(field.getAttributeValue("id"))));
     }
@@ -158,7 +158,7 @@ final class PlainVisitor {
                 .orElse(this);
     }
 
-    /** What is said to be wrong, empty if nothing is. */
+    /** Returns the text of the form's errors, or an empty string. */
     String errors() {
         return all(page, "div")
                 .filter(it -> "form-errors".equals(it.getAttributeValue("id")))
@@ -183,7 +183,7 @@ final class PlainVisitor {
         }
     }
 
-    /** All elements of these names below the node, as they follow one another. */
+    /** Returns all elements with these names below the node, in document order. */
     static Stream<Element> all(INestableNode node, String... names) {
         return node.getChildren().stream()
                 .filter(Element.class::isInstance)

@@ -151,7 +151,7 @@ class ProjectInBrowserIT {
         }
     }
 
-    /** The director need not wait for the date. */
+    /** The director can close the consultation before its deadline. */
     private static void endConsultation(PlainVisitor director, String request) {
         PlainForm form = director.open("/opinions/" + request).formTo("/close");
         director.send(form.fill("grounds", "Ya se oyó a quienes querían hablar."), "");

@@ -81,7 +81,7 @@ class SessionInBrowserIT {
         }
     }
 
-    /** The chair finds the minutes in the inbox, approves them, and signs with nothing but keys. */
+    /** The chair finds the minutes in the task list, approves them, and signs using only the keyboard. */
     private void signed(String minutes) {
         try (Visitor chair = Visitor.withSession(port, Screen.PHONE, as.session("chair"))) {
             chair.open("/inbox").tap("a[href='" + minutes + "']");
@@ -101,7 +101,7 @@ class SessionInBrowserIT {
         visitor.mustBeSound();
     }
 
-    /** With nothing of what others vote on in writing. */
+    /** Convenes a session without the matters on which other tests vote in writing. */
     private String convened(Visitor secretary) {
         String body = jdbc.queryForObject(
                 "SELECT id::text FROM council_body WHERE kind = 'PROMOTER_COUNCIL' AND demo", String.class);

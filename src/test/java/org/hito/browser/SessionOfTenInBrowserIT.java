@@ -172,7 +172,7 @@ class SessionOfTenInBrowserIT {
         return words.substring(begin, words.indexOf(to, begin));
     }
 
-    /** Of a session that decided on one milestone. */
+    /** Creates the minutes of a session that decided on one milestone. */
     private String lastMinutes() {
         String first = client.convened(secretary, council.body());
         clock.moveTo(client.planned(first, secretary));
@@ -202,7 +202,7 @@ class SessionOfTenInBrowserIT {
         session = client.convened(secretary, data).substring("/api".length());
     }
 
-    /** The last point comes one earlier, and the eighth is voted on in secret. */
+    /** Moves the last agenda item up by one, and makes the vote on the eighth secret. */
     private void arrange() {
         Visitor visitor = phone(secretary).open(session + "/agenda").tap("button[name=up][value='10']");
         visitor.page.locator("input[name=secret][value='8']").check();
@@ -237,7 +237,7 @@ class SessionOfTenInBrowserIT {
         }
     }
 
-    /** By the next member who has not chosen. */
+    /** Casts the ballot of the next member who has not voted. */
     private void choose(UUID item, String option) {
         var round = scene.last(item);
         UUID next = round.roll().stream()

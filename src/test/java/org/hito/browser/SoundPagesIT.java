@@ -82,7 +82,7 @@ class SoundPagesIT {
     private final Map<Screen, Visitor> visitors = new HashMap<>();
     private final Map<String, String> sessions = new HashMap<>();
 
-    /** @param by the user, or empty for somebody who has not signed in */
+    /** @param by the user, or empty for an anonymous visitor */
     record Seen(String by, String path, int status) {}
 
     @TestFactory
@@ -393,7 +393,10 @@ class SoundPagesIT {
         return pages;
     }
 
-    /** A file with a good line, a wrong one and one that corrects the register: what its columns hold is asked, then it is read. */
+    /**
+     * Imports a file with a valid line, an invalid line and a correction to the register. The columns are mapped first, then
+     * the file is read.
+     */
     private List<String> imports() {
         String known = id(
                 "SELECT name FROM organisation WHERE municipality IS NOT NULL AND kind = 'FIRM' ORDER BY name_key LIMIT 1");

@@ -74,7 +74,7 @@ class TaskInBrowserIT {
         }
     }
 
-    /** What the register knows of a firm is not asked again, and what somebody wrote stays. */
+    /** Data that the register has about a firm are prefilled, and what the user typed is preserved. */
     @Test
     void aFirmThatIsChosenByNameBringsWhatIsKnownOfIt() {
         Map<String, Object> firm = jdbc.queryForMap(
@@ -128,7 +128,7 @@ class TaskInBrowserIT {
         director.page.click("#names [role=option]");
     }
 
-    /** What draws the diagram comes when somebody gets there, and what the browser has is not sent again. */
+    /** The diagram viewer loads only when the user reaches it, and cached files are not sent again. */
     @Test
     void aTaskIsLightOnTheLine() {
         String path = "/tasks/" + task("UserTask_IdentifyCriticalActivities");
@@ -158,7 +158,7 @@ class TaskInBrowserIT {
         }
     }
 
-    /** Half-typed answers and chosen files are kept without a button; a file that is refused takes nothing along. */
+    /** Partial answers and chosen files are saved automatically. A rejected file does not discard anything else. */
     @Test
     void whatWasTypedAndChosenIsThereWhenThePageIsOpenedAgain() {
         String task = task("UserTask_IdentifyCriticalActivities");
@@ -193,7 +193,7 @@ class TaskInBrowserIT {
         }
     }
 
-    /** A file takes its time to arrive; who has gone on typing meanwhile is not called back to it. */
+    /** An upload takes time. If the user has continued typing, the focus does not jump back to the file field. */
     @Test
     void aFileThatArrivesLeavesTheCursorWhereItIs() {
         try (Visitor director = Visitor.withSession(port, Screen.DESK, as.session("director"))) {

@@ -36,7 +36,7 @@ class TradeMissionInBrowserIT {
 
     private static final int FIRMS = 20;
 
-    /** Firms of whom somebody agreed to mail. */
+    /** The number of firms with a contact who consented to mail. */
     private static final int WRITTEN_TO = 15;
 
     private static final int DAYS_AHEAD = 30;
@@ -72,7 +72,7 @@ class TradeMissionInBrowserIT {
 
     @Test
     void fromTheInvitationToTheDealsOfAYearLater() {
-        // it stands still, so that a mail and its question bear the same moment
+        // freeze the clock, so that a mail and its question have the same timestamp
         clock.moveTo(clock.instant());
         initiative = withFirms();
         mission = convened();
@@ -94,7 +94,7 @@ class TradeMissionInBrowserIT {
         }
     }
 
-    /** A new initiative whose register names twenty firms; of most somebody agreed to be written to. */
+    /** Creates an initiative with twenty firms, most of which have a contact who consented to mail. */
     private String withFirms() {
         PlainVisitor director = plain().open("/initiatives/new");
         Answers.submit(director, director.form().fill("name", "Confección para el Caribe"));
@@ -141,7 +141,7 @@ class TradeMissionInBrowserIT {
         }
     }
 
-    /** One firm on its phone, others with whatever they have; the rest is called. */
+    /** One firm replies on a phone and others with plain form posts. The rest are called. */
     private void invited() {
         List<String> links = links("INVITATION");
         assertThat(links).hasSize(WRITTEN_TO);
@@ -174,7 +174,7 @@ class TradeMissionInBrowserIT {
                 .isEqualTo("2");
     }
 
-    /** Whoever comes is told of another place, and finds the earlier answer at the new link. */
+    /** Firms that accepted are notified of the new venue, and find their earlier answer at the new link. */
     private void moved() {
         clock.advance(Duration.ofMinutes(1));
         PlainVisitor director = plain().open("/encounters/" + mission + "/changes");
@@ -206,7 +206,7 @@ class TradeMissionInBrowserIT {
         }
     }
 
-    /** What is proposed is taken as it is. */
+    /** Accepts the proposed plan unchanged. */
     private void planned() {
         try (Visitor director = director(Screen.DESK)) {
             director.open("/encounters/" + mission).press("main a[href^='/tasks/']");
@@ -221,7 +221,7 @@ class TradeMissionInBrowserIT {
         }
     }
 
-    /** One phone is without network, also through a reload, while another marks on. */
+    /** One phone is offline, even across a reload, while another continues to check firms in. */
     private void atTheDoor() {
         try (Visitor first = director(Screen.PHONE);
                 Visitor second = director(Screen.PHONE)) {
@@ -234,7 +234,8 @@ class TradeMissionInBrowserIT {
             first.page.fill("#door-name", "Sin Aviso S.A.S.");
             first.page.locator(".door-add button").click();
             assertThat(first.text()).contains("Check-ins to send: 2");
-            // the page comes out of the phone; its worker may find the network that the page is kept from
+            // the page comes from the phone's cache; its service worker may still reach the network, although the page
+            // is offline
             first.page.reload();
             assertThat(first.text()).contains("Sin Aviso S.A.S.");
 
@@ -260,7 +261,7 @@ class TradeMissionInBrowserIT {
                 one("SELECT count(*)::text FROM encounter_guest WHERE encounter = ?::uuid AND came", mission));
     }
 
-    /** The first deal is made there. */
+    /** Records the first deal, made at the event. */
     private void concluded() {
         PlainVisitor director = plain().open("/encounters/" + mission + "/deals");
         director.send(
@@ -276,7 +277,7 @@ class TradeMissionInBrowserIT {
         Answers.submit(director, director.form());
     }
 
-    /** Firms are asked again and tell what they sold since; how many were asked by mail. */
+    /** Firms are asked again and report their sales since. Returns how many were asked by mail. */
     private int afterMonths(int months) {
         clock.moveTo(
                 today(mission).plusMonths(months).plusDays(1).atStartOfDay().toInstant(ZoneOffset.UTC));
@@ -314,7 +315,7 @@ class TradeMissionInBrowserIT {
         return calendar.today();
     }
 
-    /** Addresses in the mails of this mission, in the order of their firms. */
+    /** Returns the links in this mission's mails, ordered by firm. */
     private List<String> links(String about) {
         return jdbc.queryForList(
                 """

@@ -39,13 +39,14 @@ class Traffic {
         page.onLoad(it -> loaded = true);
         page.onRequestFinished(underWay::remove);
         page.onRequestFailed(underWay::remove);
-        // a script that is refused does not read why, and a browser tells no end of what is not read
+        // a script does not read the body of an error response, and the browser never reports an unread response as
+        // finished
         page.onResponse(response -> {
             if (!response.ok()) {
                 underWay.remove(response.request());
             }
         });
-        // what a page sends while it is left is nobody's to wait for
+        // do not wait for requests that a page sends while it unloads
         page.onFrameNavigated(frame -> underWay.removeIf(request -> !request.isNavigationRequest()));
     }
 
@@ -69,7 +70,7 @@ class Traffic {
         } while (!quiet() || before != begun || !underWay.isEmpty());
     }
 
-    /** False where the page was left meanwhile, as after the answer to a question that a script asked. */
+    /** Returns false if the browser navigated away meanwhile, for example after a script's confirmation dialog. */
     private boolean quiet() {
         try {
             if (script) {

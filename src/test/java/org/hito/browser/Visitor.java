@@ -25,13 +25,13 @@ class Visitor implements AutoCloseable {
 
     private static final int MOST_ATTEMPTS = 4;
 
-    /** How somebody looks at it. */
+    /** A visitor's browser settings. */
     record Screen(String language, ColorScheme theme, int width, boolean script) {
         static final Screen DESK = new Screen("es", ColorScheme.LIGHT, 1280, true);
         static final Screen PHONE = new Screen("en", ColorScheme.DARK, 390, true);
         static final Screen PLAIN = new Screen("es", ColorScheme.LIGHT, 1280, false);
 
-        /** Two screens a page: each pair has both languages, both schemes and both widths. */
+        /** Each page is checked on two screens. Each pair covers both languages, both colour schemes and both widths. */
         static final List<List<Screen>> PAIRS = List.of(
                 List.of(DESK, PHONE),
                 List.of(
@@ -80,7 +80,7 @@ class Visitor implements AutoCloseable {
         page.onPageError(error -> complaints.add(page.url() + ": " + error));
     }
 
-    /** Somebody who came with a session, for tests that look at pages and not at the way to them. */
+    /** A visitor who already has a session, for tests that do not cover signing in. */
     static Visitor withSession(int port, Screen screen, String session) {
         return new Visitor(port, screen).useSession(session);
     }
@@ -116,7 +116,7 @@ class Visitor implements AutoCloseable {
                                                 page.locator("meta[name=csrf]").getAttribute("content"))));
     }
 
-    /** Opens a page that must be there. */
+    /** Opens a page and expects status 200. */
     Visitor open(String path) {
         return open(path, 200);
     }
@@ -160,7 +160,7 @@ class Visitor implements AutoCloseable {
         return page.navigate(base + path).status();
     }
 
-    /** A file that this visitor may read. */
+    /** Downloads a file that this visitor may read. */
     byte[] file(String path) {
         APIResponse response = page.request().get(base + path);
         assertThat(response.status()).as(path).isEqualTo(200);
@@ -175,7 +175,7 @@ class Visitor implements AutoCloseable {
         return page.locator("main").innerText();
     }
 
-    /** Presses the button or link of that name and waits for what comes. */
+    /** Presses the matching button or link and waits for the result. */
     Visitor press(String selector) {
         return press(page.locator(selector));
     }
@@ -185,13 +185,13 @@ class Visitor implements AutoCloseable {
         return this;
     }
 
-    /** The same with a finger. */
+    /** Taps the matching button or link and waits for the result. */
     Visitor tap(String selector) {
         traffic.perform(() -> page.locator(selector).first().tap());
         return this;
     }
 
-    /** Chooses a file of that name, which the page keeps at once. */
+    /** Chooses a file with that name, which the page uploads immediately. */
     void choose(String field, String name, String text) {
         choose(field, name, text.getBytes(StandardCharsets.UTF_8));
     }
@@ -206,7 +206,7 @@ class Visitor implements AutoCloseable {
         return this;
     }
 
-    /** Answers every visible required field that is still empty, as somebody would who only wants to get on. */
+    /** Fills in every visible required field that is still empty, like a user in a hurry. */
     void answerEverything(String text) {
         for (Locator field : page.locator(
                         "#form-fields input:visible, #form-fields textarea:visible, #form-fields select:visible")
@@ -231,7 +231,7 @@ class Visitor implements AutoCloseable {
         }
     }
 
-    /** No violation of WCAG 2.2 AA, nothing wider than the screen, nothing that the browser complains of. */
+    /** Asserts that there is no WCAG 2.2 AA violation, no horizontal overflow and no browser error. */
     void mustBeSound() {
         assertThat(Axe.violations(page, screen.width)).as(path()).isEmpty();
         assertThat((Integer)

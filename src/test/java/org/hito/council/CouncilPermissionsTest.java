@@ -51,7 +51,7 @@ class CouncilPermissionsTest {
 
     private static final String GROUNDS = "{\"grounds\":\"Por estas razones\"}";
 
-    /** How matters stand; each one says where the acts are found. */
+    /** The states under test. Each returns the path and the actions to try. */
     enum State {
         OPEN(test -> test.round(test.council.item())),
         CLAIMED(test -> {
@@ -121,7 +121,7 @@ class CouncilPermissionsTest {
 
     /**
      * @param path where {@code may} is read
-     * @param acts by name, how each is tried: once, or on several parts to which it might be done
+     * @param acts by action name, the requests that try it: one, or one for each part to which it may apply
      */
     record Matter(String path, Map<String, Supplier<List<MockHttpServletRequestBuilder>>> acts) {}
 
@@ -217,7 +217,7 @@ class CouncilPermissionsTest {
                 : JsonPath.read(new String(seen.getContentAsByteArray(), StandardCharsets.UTF_8), "$.may");
     }
 
-    /** Whatever is done is taken back, so that the next one finds things as they were. */
+    /** Rolls back the request, so that the next one starts from the same state. */
     private int tried(RequestPostProcessor by, MockHttpServletRequestBuilder request) {
         return transaction.execute(status -> {
             status.setRollbackOnly();
@@ -349,7 +349,7 @@ class CouncilPermissionsTest {
         return item;
     }
 
-    /** By those who may vote. */
+    /** Has the members who may vote approve the item. */
     private void decide(UUID item) {
         for (int member = 1; member <= 3; member++) {
             scene.run(member(member), () -> scene.cast(scene.last(item).id(), Vote.APPROVE));

@@ -28,7 +28,7 @@ class SchemaNamesTest {
 
     private final Set<Class<?>> seen = new HashSet<>();
 
-    /** By name: what each shape holds, and a class that has it. */
+    /** By schema name: the content of each distinct shape, and a class that has it. */
     private final Map<String, Map<String, String>> named = new TreeMap<>();
 
     @Test

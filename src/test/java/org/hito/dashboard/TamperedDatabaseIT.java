@@ -66,7 +66,10 @@ class TamperedDatabaseIT {
             (SELECT b.round FROM council_ballot b JOIN council_round r ON r.id = b.round
              WHERE b.vote = 'APPROVE' AND b.withdrawn_at IS NULL AND r.outcome = 'APPROVED' ORDER BY b.round LIMIT 1)""";
 
-    /** The last day at whose end a row said what it says, and well beyond it: what differs only around midnight is no difference. */
+    /**
+     * The last day at whose end a row version was valid, with a margin: differences that exist only around midnight are
+     * ignored.
+     */
     private static final String LAST_DAY = "((row_until - interval '1 hour') AT TIME ZONE 'America/Bogota')::date - 1";
 
     @Autowired
@@ -336,7 +339,7 @@ class TamperedDatabaseIT {
         falsify(ballot, "ABSTAIN", "APPROVE");
     }
 
-    /** In the very entry that tells the record. */
+    /** Falsifies the audit entry that describes the record. */
     private void falsify(Difference record, String from, String to) {
         asOwner(
                 List.of(
@@ -380,7 +383,7 @@ class TamperedDatabaseIT {
         assertThat(page("director", "/")).doesNotContain("alarms-title");
     }
 
-    /** With a key of its own, as a real one has: only people can tell them apart. */
+    /** The fake instance has its own key, like a real one, so only people can distinguish them. */
     @Test
     void a_whoever_makes_up_a_copy_of_hito_is_told_to_those_who_can_ask(@TempDir Path folder) throws Exception {
         assertThat(page("auditor", "/")).doesNotContain("met-title");
@@ -453,7 +456,7 @@ class TamperedDatabaseIT {
         assertThat(verifier.verifyAll()).isNotEmpty().allMatch(Verdict::whole);
     }
 
-    /** Where a word is written that there is none of, in which rows, and the page of the thing. */
+    /** Each line lists a table and column that get an unknown constant, a row condition, and the record's page. */
     private static final String WORDS =
             """
             council_condition | status | true | '/conditions/' || id
@@ -470,7 +473,7 @@ class TamperedDatabaseIT {
             project_decision | gate | true | '/projects/' || project
             project_decision | outcome | true | '/projects/' || project""";
 
-    /** Nothing that a table asks for hinders its owner. */
+    /** Drops a table's check constraints, as its owner could. */
     private static final String UNCHECKED =
             """
             DO $$ DECLARE it text; BEGIN
@@ -523,7 +526,7 @@ class TamperedDatabaseIT {
         return answer.getContentAsString(StandardCharsets.UTF_8);
     }
 
-    /** What is changed of one row, and the kind and field of the record by which that is found. */
+    /** Each line lists a change to one row, and the record kind and field that report it. */
     private static final String FACTS =
             """
             council_ballot | grounds = grounds || '.' | grounds IS NOT NULL | ballot grounds
@@ -608,7 +611,7 @@ class TamperedDatabaseIT {
         assertThat(page("auditor", "/rounds/" + round)).doesNotContain("Otra cosa");
     }
 
-    /** Before the records of today are spoiled. */
+    /** Must run before the tests that corrupt the current records. */
     @Test
     void a_what_a_row_said_on_an_earlier_day_is_told_on_the_page_of_that_day() throws Exception {
         String[] changed = asOwner(
@@ -642,7 +645,7 @@ class TamperedDatabaseIT {
         assertThat(page("auditor", page + "?at=" + changed[1])).doesNotContain("En el historial figura");
     }
 
-    /** However long ago: what somebody writes today is looked at before the rest. */
+    /** However old the day is, rows that were written today are checked before the rest. */
     @Test
     @EnabledIf("org.hito.testing.Depth#isThorough")
     void a_what_was_changed_of_a_day_long_ago_is_named_by_the_check_of_everything() throws Exception {
@@ -726,7 +729,7 @@ class TamperedDatabaseIT {
 
     private static final String REWRITTEN = "replace(content, '\"goal\":\"', '\"goal\":\"Otra cosa. ')";
 
-    /** Of two that say the same, one; together with its fingerprint, without it, and taken away. */
+    /** Changes one of two identical plans: together with its hash, without it, and by deleting it. */
     @Test
     @EnabledIf("org.hito.testing.Depth#isThorough")
     void a_a_plan_that_the_council_voted_on_and_that_is_another_now_is_named_everywhere(@TempDir Path folder)
@@ -878,7 +881,7 @@ class TamperedDatabaseIT {
         assertThat(earlier.last()).isEmpty();
     }
 
-    /** Half of an end or of evidence, which Hito never writes. */
+    /** The row has only part of its closing data or evidence, which Hito never writes. */
     @Test
     void a_a_condition_of_which_something_was_made_up_is_still_shown() throws Exception {
         String open =
@@ -1054,7 +1057,7 @@ class TamperedDatabaseIT {
         assertThat(records.compare()).isEmpty();
     }
 
-    /** Each kind of page that lists files, with the texts in which their ids stand. */
+    /** Covers each kind of page that lists files, with the columns that contain the file ids. */
     @Test
     void a_a_changed_byte_of_a_file_is_told_on_every_page_that_lists_it() throws Exception {
         Map<String, String> pages = new TreeMap<>();
@@ -1086,7 +1089,7 @@ class TamperedDatabaseIT {
         String flip =
                 "UPDATE document SET content = set_byte(content, 3, 255 - get_byte(content, 3)) WHERE id::text IN ('"
                         + String.join("', '", new TreeSet<>(pages.values())) + "')";
-        // each by itself, as it is opened: no comparison of everything has come by
+        // each page detects it when opened, without a prior full comparison
         for (String page : Depth.sample(List.copyOf(pages.keySet()), 3)) {
             asOwner(List.of(flip), "SELECT 1");
             assertThat(page("auditor", page)).as(page).contains("En el historial figura «");

@@ -241,7 +241,7 @@ class FileCheckTest {
         return more;
     }
 
-    /** @param parts name and content in turn */
+    /** @param parts alternating names and contents */
     private static byte[] zipped(String... parts) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try (ZipOutputStream zip = new ZipOutputStream(out)) {
@@ -259,7 +259,7 @@ class FileCheckTest {
                         WrongFileType.class, it -> assertThat(it.messageKey()).isEqualTo(reason));
     }
 
-    /** The first bytes of a file, in hex, and something behind them. */
+    /** Returns a file that starts with these bytes, given in hex, followed by padding. */
     private static byte[] head(String hex) {
         return Arrays.copyOf(HexFormat.of().parseHex(hex), 64);
     }

@@ -106,7 +106,7 @@ final class LedgerOracle {
         return received(pledge) - spent(pledge) - shares.getOrDefault(pledge, 0L);
     }
 
-    /** The fields of an initiative's money. A null year stands for all years. */
+    /** The fields of an initiative's financial summary. A null year means all years. */
     Map<String, Long> money(String currency, Integer year) {
         Predicate<Entry> within = it -> it.currency().equals(currency) && (year == null || it.day.getYear() == year);
         Map<String, Long> money = new HashMap<>(Map.of("pledged", 0L, "overdue", 0L, "projectFunds", 0L));

@@ -22,7 +22,7 @@ class AnswerMigrationTest {
                 .isEqualTo(json("{'yearlySales':5400500000,'rows':[{'yearlySales':2000000}]}"));
     }
 
-    /** A program that was handed the new key adds the one that it knows. */
+    /** An older client receives the new key, and adds the old key that it knows. */
     @Test
     void theOldKeyCountsBesideTheNewOne() {
         assertThat(complete(SCHEMA, "{'yearlySales':3000000,'turnover':5}"))

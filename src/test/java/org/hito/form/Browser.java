@@ -6,7 +6,7 @@ import org.springframework.util.LinkedMultiValueMap;
 import org.springframework.util.MultiValueMap;
 import org.springframework.web.util.HtmlUtils;
 
-/** Reads rendered fields and sends them as a browser would, no button pressed and no file chosen. */
+/** Reads rendered fields and submits them as a browser would, without a pressed button or a chosen file. */
 final class Browser {
     private static final Pattern FIELD = Pattern.compile(
             "<input([^>]*)>|<textarea([^>]*)>(.*?)</textarea>|<select([^>]*)>(.*?)</select>", Pattern.DOTALL);

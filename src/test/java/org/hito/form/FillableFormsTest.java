@@ -20,12 +20,15 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A client that takes the first option, ticks, today and plausible texts is accepted by every delivered form. */
+/**
+ * Every shipped form accepts a client that picks the first option, ticks the boxes, and enters today's date and plausible
+ * texts.
+ */
 class FillableFormsTest {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
     private static final List<FormOption> SOMEBODY = List.of(new FormOption("somebody", "Alguien"));
 
-    /** Options that are handed out with a form, by the key that it names. */
+    /** Matches the key of options that are supplied with a form. */
     private static final Pattern HANDED_OUT = Pattern.compile("\"valuesKey\": \"(\\w+)\"");
 
     private static final String PLAUSIBLE = "Texto verosímil de una persona que responde con cuidado. ";

@@ -31,7 +31,7 @@ class FormContentTest {
     private static final int GROUNDS = 10;
     private static final Set<String> LESS_IS_BETTER = Set.of("likelihood", "impact", "otherAgenda");
 
-    /** Best first: a choice that offers several codes of one of these scales offers them in this order. */
+    /** Scales, best value first. A choice with several codes of one scale must list them in this order. */
     private static final List<List<String>> FAVOURABLE_FIRST = List.of(
             List.of("HIGH", "MEDIUM", "LOW", "NONE"),
             List.of("YES", "PARTLY", "NO"),
@@ -176,7 +176,10 @@ class FormContentTest {
         assertThat(spanish.values()).noneMatch(String::isBlank);
     }
 
-    /** It had 151 fields and 8 files once. What is folded, known from another form or optional keeps nobody. */
+    /**
+     * Phase I once had 151 fields and 8 files. Collapsed, prefilled and optional fields do not count, because they delay
+     * nobody.
+     */
     @Test
     void aDirectorIsThroughPhaseOneInHalfTheFieldsThatItHad() throws IOException {
         String model = Files.readString(Path.of("bpmn/creation/phase-mobilisation.bpmn"));

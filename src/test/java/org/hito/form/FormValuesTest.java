@@ -8,7 +8,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The dossier shows words, not codes. */
+/** The dossier shows labels, not codes. */
 class FormValuesTest {
     private final FormSchema schema = TestForms.showcase();
     private final ObjectNode data = TestForms.json("{'name':'Energía <b>','firms':12000,'budget':1234567.5,"

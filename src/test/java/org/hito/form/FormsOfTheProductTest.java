@@ -62,7 +62,7 @@ class FormsOfTheProductTest {
         });
     }
 
-    /** @param list that the rows come from, or nothing */
+    /** @param list the list that the rows come from, or empty */
     private static Map<FormField, String> takenOver(List<FormField> fields, String list) {
         Map<FormField, String> taken = new HashMap<>();
         for (FormField field : fields) {
@@ -76,7 +76,7 @@ class FormsOfTheProductTest {
         return taken;
     }
 
-    /** Options that come with the initial data stand in as one each. */
+    /** Replaces each option list that comes with the initial data by a single placeholder option. */
     private static FormSchema withOptions(FormSchema schema) {
         Map<String, List<FormOption>> options = schema.json().findValues("valuesKey").stream()
                 .map(JsonNode::stringValue)

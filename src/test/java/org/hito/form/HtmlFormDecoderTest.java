@@ -21,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
 class HtmlFormDecoderTest {
     private final FormSchema schema = TestForms.showcase();
 
-    /** {@code a=1&a=2}, unescaped. */
+    /** Parses a query such as {@code a=1&a=2}, without URL decoding. */
     private static MultiValueMap<String, String> sent(String query) {
         MultiValueMap<String, String> params = new LinkedMultiValueMap<>();
         for (String pair : query.split("&")) {

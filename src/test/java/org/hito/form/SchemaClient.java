@@ -10,7 +10,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Answers a form knowing nothing but its schema and its initial data: first option, today, plausible texts. */
+/** Fills in a form from only its schema and initial data, with the first option, today's date and plausible texts. */
 public final class SchemaClient {
 
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;

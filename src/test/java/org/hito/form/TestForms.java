@@ -16,7 +16,7 @@ final class TestForms {
 
     private TestForms() {}
 
-    /** A form of these components, single quotes standing for double ones. */
+    /** Builds a form from these components. Single quotes are replaced by double quotes. */
     static FormSchema form(String... components) {
         return FormSchema.read("forms/creation/sample.form", formJson(components));
     }

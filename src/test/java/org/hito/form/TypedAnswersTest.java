@@ -67,7 +67,7 @@ class TypedAnswersTest {
         assertThat(kept(PESOS, typed(PESOS, typed))).hasToString("{\"amount\":" + amount + "}");
     }
 
-    /** Stored as pesos it would be something else, or nobody can say how much it is. */
+    /** These amounts are in another currency or ambiguous, so they cannot be stored as pesos. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -139,7 +139,7 @@ class TypedAnswersTest {
         assertThat(typed(schema, typed)).isEqualTo(json("{'amount':'" + read + "'}"));
     }
 
-    /** A program says what the schema says. */
+    /** An API client must follow the schema exactly. */
     @Test
     void whatIsSentAsDataIsTakenToTheLetter() {
         assertThat(errors(TestForms.complete(PESOS, "{'amount':'1.500.000'}"))).containsExactly("amount type");

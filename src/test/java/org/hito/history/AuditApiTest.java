@@ -83,7 +83,7 @@ class AuditApiTest {
                 .containsEntry("system", "system")
                 .containsValue("Consejo Promotor");
         String verdicts = read(200, auditor, "/api/audit/verification");
-        // others change what is stored in their own streams, to see that it is found
+        // other tests tamper with their own streams to check that it is detected
         assertThat(JsonPath.<List<Boolean>>read(
                         verdicts, "$[?(@.stream == 'initiative:" + stage.initiative() + "')].whole"))
                 .containsExactly(true);
@@ -133,7 +133,7 @@ class AuditApiTest {
         return scene.person("auditor", "AUDITOR");
     }
 
-    /** The name of each stream, page by page. */
+    /** Returns the name of each stream, reading all pages. */
     private Map<String, String> streams(UUID auditor) {
         Map<String, String> names = new HashMap<>();
         String after = "";

@@ -70,7 +70,7 @@ class AuditEntryFormatterTest {
                 .containsExactly("Monto recibido 30.000.000", "Comprometido 80.000.000");
     }
 
-    /** Everybody reads it, and not only who opens what is for those who check the record. */
+    /** The reason is shown to every reader, not only in the technical details for auditors. */
     @Test
     void why_a_commitment_was_not_kept_stands_with_what_was_entered() {
         assertThat(reading.lines(entry("business.commitment-not-kept", Map.of("words", "Cerró la planta"))))
@@ -86,7 +86,7 @@ class AuditEntryFormatterTest {
                 .isEqualTo(new EntryLabels.Label("Resultado 1", true));
     }
 
-    /** Whatever names a constant beside an entry may write it there, and some day somebody reads it. */
+    /** Any constant used by a class that writes entries may end up in an entry, and so needs a label. */
     @Test
     void every_constant_that_entries_hold_has_words() {
         Set<String> unsaid = new TreeSet<>();
@@ -125,7 +125,7 @@ class AuditEntryFormatterTest {
                 .map(JavaMethodCall::getTargetOwner);
     }
 
-    /** Under which the class writes into entries. */
+    /** Returns the keys under which the class writes values into entries. */
     private static List<String> keys(JavaClass writing) {
         String file = writing.getName().replaceFirst("\\$.*", "").replace('.', '/') + ".java";
         try {

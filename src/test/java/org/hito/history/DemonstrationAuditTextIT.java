@@ -71,7 +71,7 @@ class DemonstrationAuditTextIT {
 
     private static final Pattern KIND_OF_REFUSAL = Pattern.compile("[a-z]+(-[a-z]+)+");
 
-    /** How programs call a step, an event, a form or a field. */
+    /** Matches the technical name of a step, an event, a form or a field. */
     private static final Pattern OF_PROGRAMS =
             Pattern.compile("\\b[A-Z][a-z]\\w*_\\w+|^[a-z]+([.-][a-z]+)+(:\\d+)?$|^[a-z]+([A-Z][a-z]+)+$");
 
@@ -80,7 +80,7 @@ class DemonstrationAuditTextIT {
 
     private static final Pattern LONG_NUMBER = Pattern.compile("\\d{5,}|\\d+\\.\\d{1,2}");
 
-    /** What is left where a name is missing. */
+    /** Matches the gap that a missing name leaves in a sentence. */
     private static final Pattern GAP = Pattern.compile("“”|\"\"|\\(\\)|\\[|  | [.,;:]|^[.,;:]|: ?$");
 
     @Autowired
@@ -167,7 +167,10 @@ class DemonstrationAuditTextIT {
         assertThat(unnamed).isEmpty();
     }
 
-    /** Somebody may ask to be erased from any of them: an entry then repeats what stays, and says it as the first one did. */
+    /**
+     * A person may request erasure from any entry. A new entry then repeats the remaining values, with the same labels as
+     * the original.
+     */
     @ParameterizedTest
     @ValueSource(strings = {"es", "en"})
     void whatAnErasureRepeatsIsCalledAsItWas(String language) throws Exception {
@@ -200,7 +203,7 @@ class DemonstrationAuditTextIT {
                 "");
     }
 
-    /** Whatever the product has words for is said in them, in technical data too. */
+    /** Every value that has a label is shown with it, even in the technical data. */
     @ParameterizedTest
     @ValueSource(strings = {"es", "en"})
     void noPageOfAnEntryShowsARawKey(String language) throws Exception {
@@ -235,7 +238,7 @@ class DemonstrationAuditTextIT {
                 .allSatisfy(it -> assertThat(words.ofReference(it)).doesNotMatch(OF_PROGRAMS));
     }
 
-    /** Of each form one answer: those that were chosen from what its task brought along too. */
+    /** Checks one submission of each form, including answers chosen from options that the task supplied. */
     @ParameterizedTest
     @ValueSource(strings = {"es", "en"})
     void noFormShowsARawKey(String language) throws Exception {
@@ -254,7 +257,7 @@ class DemonstrationAuditTextIT {
         assertThat(seen).hasSizeGreaterThan(30).contains("conclude-encounter:1");
     }
 
-    /** Of each kind of entry one: it leads to what it tells of, and nobody to a page that is closed to them. */
+    /** Checks one entry of each kind: it links to its subject, and never to a page that the reader may not open. */
     @ParameterizedTest
     @ValueSource(strings = {"auditor", "director", "secretary", "chair", "council1"})
     void entriesLeadToWhatTheyTellOf(String person) {
@@ -297,7 +300,7 @@ class DemonstrationAuditTextIT {
         });
     }
 
-    /** What the person reads of the first pages of all histories. */
+    /** Returns the entries that the person can read on the first pages of all histories. */
     private Stream<HistoryEntry> read(String person) {
         return person.equals("auditor")
                 ? entries().stream().flatMap(List::stream)
@@ -332,7 +335,7 @@ class DemonstrationAuditTextIT {
                                         != null);
     }
 
-    /** Of every kind that is open: when it opened is told by the words by which lists have it now. */
+    /** For every kind of open task, the entry for its creation uses the same caption as the task lists do now. */
     @Test
     void theHistorySaysWhatATaskIsAboutAsListsDo() {
         Map<String, String> opened = new HashMap<>();
@@ -366,7 +369,7 @@ class DemonstrationAuditTextIT {
                 .allMatch(it -> it.matches(".* adjuntó «.+» en «.+»\\."));
     }
 
-    /** The firm of an adviser has no name of its own in a sheet: its institution has. */
+    /** An adviser's firm has no name of its own in the export; the adviser's institution provides it. */
     @Test
     void noFirmOfASheetIsAnId() {
         List<String> lines = Answer.of(
@@ -384,7 +387,7 @@ class DemonstrationAuditTextIT {
                 .noneMatch(it -> it[firm].matches("[0-9a-f-]{36}"));
     }
 
-    /** Entries of a vote name neither the body that was asked nor the project that it was about. */
+    /** The entries of a vote name neither the body that voted nor the project concerned. */
     @ParameterizedTest
     @ValueSource(strings = {"body", "project"})
     void whatHappenedToAThingHasItsVotesAndTheirResults(String thing) {
@@ -408,7 +411,7 @@ class DemonstrationAuditTextIT {
         assertThat(JsonPath.<List<String>>read(found, "$.items[*].data.round")).isSubsetOf(its);
     }
 
-    /** Whoever directs reads on the page of the round who voted what, and so in what happened to the project. */
+    /** The director can see individual votes on the round's page, and therefore also in the project's history. */
     @Test
     void theHistoryOfAProjectHasItsVotesForWhoeverDirects() {
         Map<String, Object> decided = jdbc.sql(
@@ -431,7 +434,7 @@ class DemonstrationAuditTextIT {
         assertThat(JsonPath.<List<String>>read(found, its + ".data.vote")).isNotEmpty();
     }
 
-    /** One of every fourth event, whatever their sentences are composed of. */
+    /** Checks one entry of every fourth event, however its sentence is composed. */
     @ParameterizedTest
     @ValueSource(strings = {"es", "en"})
     void aCopiedSentenceFindsItsEntry(String language) {
@@ -463,7 +466,7 @@ class DemonstrationAuditTextIT {
                 .anyMatch(it -> it.sentence().equals(sentence));
     }
 
-    /** An entry that is older than the one before it looks to an auditor like one that somebody has put there later. */
+    /** To an auditor, an entry that is older than the previous one looks as if it was inserted later. */
     @Test
     void noHistoryRunsBackwards() {
         List<String> back = jdbc.sql(
@@ -480,7 +483,7 @@ class DemonstrationAuditTextIT {
         assertThat(back).isEmpty();
     }
 
-    /** A list that a form proposes is told anew and not filled up with what was said already. */
+    /** A prefilled list is replaced, not padded with duplicate rows. */
     @Test
     void noFormSaysTheSameTwice() {
         Set<String> twice = new TreeSet<>();
@@ -498,7 +501,7 @@ class DemonstrationAuditTextIT {
         assertThat(twice).isEmpty();
     }
 
-    /** Keys begin small, and names do not. */
+    /** Keys start with a lower-case letter, and labels do not. */
     private static boolean isUnnamed(AuditEntryFormatter.Line line) {
         return Stream.of(line.label().split(" · "))
                 .map(it -> it.replaceAll(" \\d+$", ""))
@@ -518,7 +521,7 @@ class DemonstrationAuditTextIT {
         return pattern.matcher(text).results().map(MatchResult::group);
     }
 
-    /** By stream, as long as the demonstration was being made: what tests write later is theirs. */
+    /** Returns the entries written while the demo data were created, by stream. Entries that tests add later are excluded. */
     private List<List<HistoryEntry>> entries() {
         return jdbc
                 .sql(
@@ -539,7 +542,7 @@ class DemonstrationAuditTextIT {
                 .toList();
     }
 
-    /** Names of all constants of the application. */
+    /** Returns the names of all constants in the application. */
     private static Set<String> constants() throws Exception {
         Set<String> constants = new HashSet<>();
         var classes = new SimpleMetadataReaderFactory();

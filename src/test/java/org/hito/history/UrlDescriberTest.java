@@ -52,7 +52,7 @@ class UrlDescriberTest {
                 .isEqualTo("«Votaciones» 7a03435e…");
     }
 
-    /** Whose charge it was, by a name as short as its id. */
+    /** A charge is described by a short name that shows whose it is, instead of by its id. */
     @Test
     void whatHasNoHistoryIsCalledByItsKindAndWhoseItIs() {
         UUID id = UUID.randomUUID();

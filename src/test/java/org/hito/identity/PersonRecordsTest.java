@@ -175,7 +175,10 @@ class PersonRecordsTest {
                 .list();
     }
 
-    /** One plain word could mean anybody, and stays in texts; so does a name that is part of a longer one, which stays whole. */
+    /**
+     * A single common word could mean anyone, so it stays in texts. A name that is part of a longer name also stays, so that
+     * the longer one is intact.
+     */
     @Test
     void nothing_differs_once_somebody_was_erased() {
         List<UUID> people = List.of(added("Rosa"), added("Luz Elena " + mark), added("Luz Elena " + mark + " Gómez"));
@@ -200,7 +203,7 @@ class PersonRecordsTest {
         assertThat(differences(people.get(0))).extracting(Difference::table).containsExactly("Otra " + mark);
     }
 
-    /** The username of an account that came to be of a firm may be made of the person's name. */
+    /** The username of an account that later became a firm account may be derived from the person's name. */
     @Test
     void what_is_recorded_while_somebody_of_a_firm_is_erased_has_no_username() {
         String firm = "Tintes " + mark;
@@ -224,7 +227,7 @@ class PersonRecordsTest {
                 .isEmpty();
     }
 
-    /** Roles of before the trail told of them are listed, and what it says of that list is whole. */
+    /** Roles granted before the audit log recorded roles are listed in a table, and the audit log records that list in full. */
     @Test
     void a_false_role_cannot_be_hidden_by_the_list_of_those_that_were_given_before() {
         UUID person = added("Eva " + mark);
@@ -279,7 +282,7 @@ class PersonRecordsTest {
         community.run(admin, () -> register.change(person, change));
     }
 
-    /** Behind the back of the product. */
+    /** Renames the person directly in the database, bypassing the application. */
     private void call(UUID person, String name) {
         jdbc.sql("UPDATE person SET display_name = ? WHERE id = ?")
                 .params(name, person)

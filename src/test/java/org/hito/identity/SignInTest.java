@@ -175,7 +175,7 @@ class SignInTest {
                 .noneMatch(it -> it.contains("typed"));
     }
 
-    /** Where only the counting of failures is looked at: a real comparison takes a third of a second. */
+    /** For tests that only count failures. A real password comparison takes a third of a second. */
     private void noPasswordMatches() {
         doReturn(false).when(passwords).matches(any(), any());
     }

@@ -15,7 +15,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 @TestComponent
 public class TestPeople {
 
-    /** Of the fewest rounds: a real one takes a fifth of a second each time that somebody signs in. */
+    /** Uses the minimum bcrypt cost. A real hash takes a fifth of a second on each sign-in. */
     private static final PasswordEncoder PASSWORDS = new BCryptPasswordEncoder(4);
 
     private final PersonRepository people;
@@ -30,7 +30,7 @@ public class TestPeople {
         this.auditLog = auditLog;
     }
 
-    /** The person of that username; one that is not there yet is made, with the role it has in the demonstration. */
+    /** Returns the person with that username. A missing person is created, with the role that they have in the demo data. */
     public PersonView person(String username) {
         return people.findByUsername(username).map(Person::view).orElseGet(() -> DemoPeople.all().stream()
                 .filter(it -> it.username().equals(username) && it.role() != null)
@@ -53,7 +53,7 @@ public class TestPeople {
         Set.of(roles).forEach(person::give);
         transaction.executeWithoutResult(status -> {
             people.save(person);
-            // a role that the trail does not tell of counts as slipped in
+            // a role without an audit entry would be reported as tampering
             Set.of(roles)
                     .forEach(role -> auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "identity.role-given")
                             .with("person", person.view().id().toString())

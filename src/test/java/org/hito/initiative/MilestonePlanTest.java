@@ -46,8 +46,8 @@ class MilestonePlanTest {
 
         List<Move> moves = plan.moved(Phase.STRATEGY, M2.plusDays(7), true, calendar);
 
-        // The Monday of Corpus Christi is in the week of M2 and none in those of M3 and M4 but the Immaculate
-        // Conception.
+        // The week of M2 contains the Corpus Christi holiday. Those of M3 and M4 contain no holiday except the
+        // Immaculate Conception.
         assertThat(moves)
                 .extracting(Move::phase)
                 .containsExactly(Phase.STRATEGY, Phase.STRUCTURING, Phase.IMPLEMENTATION);

@@ -38,7 +38,7 @@ class AccessMatrixTest {
     private static final List<String> EVERYBODY = List.of(
             "admin", "auditor", "director", "professional", "secretary", "chair", "council1", "council3", "advisor1");
 
-    /** Between them they get past each question of rights. */
+    /** Together, these users pass every permission check. */
     private static final List<String> MAY_MOST = List.of("admin", "auditor", "director", "chair");
 
     private static final Set<String> OPEN_TO_ALL = Set.of(
@@ -49,7 +49,7 @@ class AccessMatrixTest {
             "POST /api/forgotten-password",
             "POST /api/invitations/taken-up");
 
-    /** What somebody of a firm reaches: the start page, which leads on, the own firm, and the own account. */
+    /** The routes open to a firm's user: the start page, which redirects, their own firm, and their own account. */
     private static final Set<String> OF_ONES_OWN = Set.of(
             "GET /",
             "GET /firm",
@@ -169,7 +169,7 @@ class AccessMatrixTest {
         for (String person : MAY_MOST) {
             endpoints.forEach(it -> refuse(person, it, UUID.randomUUID().toString(), wrong));
         }
-        // whoever else asks is refused before or alike: one after the other tries it, and what is no id
+        // other users are rejected earlier or in the same way, so they take turns, and also try malformed ids
         for (int at = 0; at < endpoints.size(); at++) {
             for (String id : List.of(UUID.randomUUID().toString(), "..%2f", "0")) {
                 refuse(EVERYBODY.get(at % EVERYBODY.size()), endpoints.get(at), id, wrong);
@@ -244,7 +244,10 @@ class AccessMatrixTest {
         assertThat(wrong).isEmpty();
     }
 
-    /** Pages and calls, about its own firm and the initiative in which that takes part: whatever is not listed here is not there. */
+    /**
+     * Tries pages and API calls for the user's own firm and its initiative. Any route not listed here must appear not to
+     * exist.
+     */
     @Test
     void whoeverComesForAFirmFindsItsOwnThingsAndNothingElse() throws Exception {
         String firm = one("SELECT organisation::text FROM person WHERE username = 'firm'");
@@ -370,7 +373,7 @@ class AccessMatrixTest {
         assertThat(client.put("director", "/api/rounds/" + round + "/ballot", Map.of("data", Map.of("vote", "APPROVE")))
                         .status())
                 .isEqualTo(403);
-        // as the demonstration tells it, unless another test of this context has called the council again
+        // already so in the demo data, unless another test in this context has opened a new round
         client.post("council3", "/api/rounds/" + round + "/recusals", Map.of("grounds", "Mi firma es parte."));
         assertThat(client.put("council3", "/api/rounds/" + round + "/ballot", Map.of("data", Map.of("vote", "APPROVE")))
                         .status())

@@ -34,13 +34,16 @@ public class ApiClient {
     private final UnaryOperator<String> bearer;
     private final String base;
 
-    /** Of an application in another process: people ask for their token with their password, a third of a second each. */
+    /**
+     * A client for an application in another process. Users get their token by password, which takes a third of a second
+     * each.
+     */
     ApiClient(int port) {
         this.base = "http://127.0.0.1:" + port;
         this.bearer = this::byPassword;
     }
 
-    /** Of an application in this one, which gives out tokens unasked. */
+    /** A client for an application in this process, which issues tokens without a password. */
     public ApiClient(int port, As as) {
         this.base = "http://127.0.0.1:" + port;
         this.bearer = as::bearer;
@@ -85,7 +88,7 @@ public class ApiClient {
                         .method(method, BodyPublishers.ofString(json.writeValueAsString(body))));
     }
 
-    /** Any method, with an empty object where a body goes. */
+    /** Sends a request with any method, and an empty JSON object if it needs a body. */
     Answer ask(String person, String method, String path) {
         return send(person, bare(method, path));
     }
@@ -115,7 +118,7 @@ public class ApiClient {
                 content);
     }
 
-    /** Sends a file alone. */
+    /** Uploads a file without other form fields. */
     Answer bring(String person, String path, String name, byte[] content) {
         return bring(person, path, "", name, content);
     }
@@ -142,14 +145,14 @@ public class ApiClient {
         return exchange(request.header("Authorization", bearer(person)).build());
     }
 
-    /** A file, as it is. */
+    /** Downloads a file as raw bytes. */
     public byte[] bytes(String person, String path) throws IOException, InterruptedException {
         HttpRequest request =
                 request(path).header("Authorization", bearer(person)).build();
         return http.send(request, BodyHandlers.ofByteArray()).body();
     }
 
-    /** A page, for whoever has this session. */
+    /** Fetches a page with this session. */
     public String page(String session, String path) {
         return exchange(request(path)
                         .header("Accept", "text/html")
@@ -159,7 +162,7 @@ public class ApiClient {
                 .body();
     }
 
-    /** What stands in the header of whoever asks by other means. */
+    /** Returns the person's {@code Authorization} header, for use with other clients. */
     String bearerOf(String person) {
         return bearer(person);
     }

@@ -236,7 +236,7 @@ class ApiJourneyTest {
         return found;
     }
 
-    /** Newest first. */
+    /** Returns the initiative's years, newest first. */
     private List<JsonNode> years(String id) {
         return client.get("director", "/api/initiatives/" + id + "/years")
                 .must(200)

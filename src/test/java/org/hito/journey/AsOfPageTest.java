@@ -83,7 +83,7 @@ class AsOfPageTest {
                 .andExpect(status().isOk());
     }
 
-    /** Who checks from a page of the past must not take for lost what came later. */
+    /** A verification started from an as-of page must not report later entries as lost. */
     @Test
     void whatIsCheckedAndSignedIsWhatStandsNow() throws Exception {
         AuditStream history = AuditStream.initiative(stage.initiative());
@@ -132,7 +132,7 @@ class AsOfPageTest {
         UUID person = scene.person("promoted", "DIRECTOR");
         UUID other = scene.person("other", "DIRECTOR");
         UUID body = scene.initiative(stage).body();
-        // a day on which nobody else writes
+        // a day on which no other test writes
         clock.advance(Duration.ofDays(57));
         LocalDate then = calendar.today();
         clock.advance(Duration.ofDays(1));
@@ -168,7 +168,10 @@ class AsOfPageTest {
                 .doesNotContain("/audit/search");
     }
 
-    /** What the page behind the link of a page of the past lists of the next day: others write later ones. */
+    /**
+     * Follows the as-of page's link to later changes, and returns those of the next day only, because other tests write
+     * later ones.
+     */
     private String since(UUID reader, String path, LocalDate day) throws Exception {
         Matcher link = Pattern.compile("href=\"(/audit/search[^\"]*from=" + day.plusDays(1) + ")\"")
                 .matcher(page(reader, path, day.toString()));

@@ -30,7 +30,7 @@ class AsOfViewTest {
     private static final int DAYS = Depth.of(6, 20);
     private static final Pattern OF_ONE = Pattern.compile("/api/(initiatives|projects)/\\{id}[^{]*");
 
-    /** Files, and what is worked out over everything. */
+    /** Excluded paths: files, and results computed over all data. */
     private static final Set<String> APART = Set.of(
             "/api/initiatives/{id}/dossier.pdf",
             "/api/initiatives/{id}/proof.zip",
@@ -83,7 +83,7 @@ class AsOfViewTest {
         assertThat(different).isEmpty();
     }
 
-    /** Names what differs: two long answers side by side tell nobody. */
+    /** Lists the differences, because two long responses side by side are unreadable. */
     private static void compare(String where, JsonNode then, JsonNode asOf, List<String> different) {
         if (where.endsWith("/may") || where.endsWith("/fixed")) {
             // Nothing is permitted on a past date, so no reason is given for a single denial either.
@@ -102,7 +102,7 @@ class AsOfViewTest {
         }
     }
 
-    /** All that the interface tells of one initiative, and of its project. */
+    /** Returns all REST API responses about one initiative and its project. */
     private Map<String, JsonNode> answers(String id, String project, String at) {
         Map<String, JsonNode> answers = new LinkedHashMap<>();
         for (String asked : PATHS) {

@@ -96,7 +96,7 @@ class BeforeItBeganIT {
                         .with(as.visitor("auditor")));
     }
 
-    /** Such a thing is known by its number in another one, which was there already. */
+    /** These records are identified by their number within a parent record that already existed. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -164,7 +164,7 @@ class BeforeItBeganIT {
                 .doesNotContain("since", "desde");
     }
 
-    /** The page of a vote that goes on asks for its count again and again: on a day of the past that would be the one of now. */
+    /** The page of an open vote polls for its count. An as-of page must not, because it would get the current count. */
     @Test
     void an_open_vote_is_counted_anew_on_its_page_of_today_alone() {
         String round = "/rounds/"
@@ -177,7 +177,7 @@ class BeforeItBeganIT {
                 .doesNotContain(round + "/count");
     }
 
-    /** Whoever may act today reads as much of a past day as somebody who never may, and finds nothing there to act with. */
+    /** On an as-of page, a user who may act today sees the same as a read-only user, and no controls. */
     @ParameterizedTest
     @CsvSource({
         "chair, bodies, Miembros, auditor",
@@ -212,7 +212,7 @@ class BeforeItBeganIT {
         return page.substring(page.indexOf("<main"), page.indexOf("</main>"));
     }
 
-    /** The words below a heading, without the ways to other pages. */
+    /** Returns the text below a heading, without the buttons that link to other pages. */
     private static String part(String page, String heading) {
         return page.replaceFirst("(?s).*>" + heading + "</h2>", "")
                 .replaceFirst("(?s)</section>.*", "")
@@ -225,7 +225,7 @@ class BeforeItBeganIT {
         return jdbc.queryForObject(query + " LIMIT 1", UUID.class);
     }
 
-    /** One page of each kind: nobody falls out of the day that is read without a word. */
+    /** Checks one page of each kind: no link leaves the as-of date without saying so. */
     @Test
     void every_link_leads_through_the_same_day_or_to_a_page_that_says_it_is_of_today() {
         UUID initiative = jdbc.queryForObject(
@@ -273,7 +273,7 @@ class BeforeItBeganIT {
         }
     }
 
-    /** What one may follow from a page, without files, which are the same on every day, and without ways back to today. */
+    /** Returns a page's links, except those to files, which are the same on every date, and those back to today. */
     private static List<String> links(String page) {
         return LINK.matcher(page)
                 .results()

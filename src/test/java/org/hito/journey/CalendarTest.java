@@ -43,7 +43,7 @@ class CalendarTest extends ProjectJourney {
         assertThat(calendar).extracting(it -> it.path("kind").asString()).contains("TASK", "CONDITION");
     }
 
-    /** The calendar is asked for two years, and other initiatives come with older plans. */
+    /** The calendar query covers two years, and other initiatives have older plans. */
     private boolean withinAYear(JsonNode day) {
         return ChronoUnit.YEARS.between(LocalDate.parse(today()), LocalDate.parse(day.asString())) == 0;
     }

@@ -16,7 +16,7 @@ final class FirstTasks {
         this.ready = new ReadyTasks(client);
     }
 
-    /** The first task of as many new initiatives: registered and filled before the clock runs. */
+    /** Prepares the first task of this many new initiatives, so that registering and filling in are not timed. */
     List<Runnable> tasks(int many) {
         List<Runnable> work = new ArrayList<>();
         for (int i = 0; i < many; i++) {

@@ -48,7 +48,10 @@ class FormatOneIT extends ReleasedData {
         return 30;
     }
 
-    /** Minutes that are signed make a checkpoint: the third, if the two of that time are found and signed by the key there. */
+    /**
+     * Signing minutes creates a checkpoint. It is the third if the two old ones are found and were signed with the folder's
+     * key.
+     */
     @Test
     void theAuditLogFitsTheCheckpointsOfThatTimeAndTheyGoOn() {
         people.theAuditLogIsWhole();
@@ -201,7 +204,7 @@ class FormatOneIT extends ReleasedData {
                 .anyMatch(it -> !it.path("project").isObject());
     }
 
-    /** The timer rings a year later, and finds that its day has come. */
+    /** Fires the timer a year later, when its date has passed. */
     private void itsTimeIsOver(String businessKey, String timer) {
         clock.advance(Duration.ofDays(365));
         String instance = runtime.createProcessInstanceQuery()

@@ -79,7 +79,7 @@ class ImportedInitiativeJourneyTest {
             assertThat(milestone.path("round").asInt()).isZero();
         }
 
-        // the council may decide on either first
+        // the council may decide the two matters in either order
         play(id, () -> status(id, passed).equals("APPROVED") && confirmation(id).equals("CONFIRMED"));
 
         assertThat(initiative(id)
@@ -413,7 +413,7 @@ class ImportedInitiativeJourneyTest {
                     "¿En qué punto está la iniciativa?",
                     "Cluster del Sur",
                     "");
-            // two people whose names read like headings
+            // two people whose names look like headings
             rows(
                     workbook.newWorksheet("Words to choose from"),
                     "Who accompanies it",
@@ -484,7 +484,7 @@ class ImportedInitiativeJourneyTest {
                 .noneMatch(it -> it.startsWith("Hito"));
     }
 
-    /** Which was withdrawn, so that it is in no register of decisions. */
+    /** The earlier question was withdrawn, so it is not in the register of decisions. */
     private void theDecisionLeadsToTheQuestionBefore(String initiative) {
         String decision = client.get("council1", "/api/decisions?initiative=" + initiative)
                 .must(200)

@@ -55,7 +55,7 @@ final class InterfaceBreaks {
             for (Map.Entry<String, JsonNode> answer : before.path("responses").properties()) {
                 JsonNode same = now.path("responses").path(answer.getKey());
                 boolean refusal = !answer.getKey().startsWith("2");
-                // a refusal that no longer happens is missed by nobody
+                // removing an error response breaks no client
                 if (!(refusal && same.isMissingNode()) && isThere(same, place + " answers " + answer.getKey())) {
                     contents(place + " answers", answer.getValue(), same, false);
                 }
@@ -144,7 +144,7 @@ final class InterfaceBreaks {
         }
         JsonNode before = resolved(released, was);
         JsonNode now = resolved(current, is);
-        // all that fits the narrow one has to fit the wide one
+        // every value that the narrow schema accepts must be valid in the wide one
         JsonNode narrow = sent ? before : now;
         JsonNode wide = sent ? now : before;
         for (String word : List.of("type", "format")) {

@@ -54,7 +54,7 @@ class KeptPastBench {
             }
             System.out.printf(
                     "a completion with its past kept against one without: CPU %.3f, A/A %.3f, rows kept %.1f, CPU of one %.0f ms%n",
-                    // tables grow: what came before and what came after count the same
+                    // tables grow, so the runs before and after have equal weight
                     2 * past / (before + after),
                     after / before,
                     kept / (double) (EACH * (WARM + TURNS)),
@@ -82,7 +82,7 @@ class KeptPastBench {
         return seconds;
     }
 
-    /** Of this process and of all that the database server consists of. */
+    /** Returns the CPU time of this process and of all database server processes. */
     private static double cpu(JdbcTemplate owner) {
         ProcessHandle server = ProcessHandle.of(owner.queryForObject("SELECT pg_backend_pid()", Long.class))
                 .flatMap(ProcessHandle::parent)

@@ -22,7 +22,7 @@ import org.springframework.util.FileSystemUtils;
 /** Runs the application in a separate process that can be killed, with the demonstration and its own database on disk. */
 class KillableApplication implements AutoCloseable {
 
-    /** Below the ports that a system gives out unasked, so that nobody takes it while the application is down. */
+    /** Below the ephemeral port range, so that no other process takes the port while the application is down. */
     private static final int FIRST_PORT = 20_000;
 
     private static final int LAST_PORT = 30_000;
@@ -50,7 +50,7 @@ class KillableApplication implements AutoCloseable {
         }
     }
 
-    /** One client before and after: the tokens that were given out are in force for good. */
+    /** The same client works across restarts, because issued tokens stay valid. */
     ApiClient client() {
         return client;
     }
@@ -72,7 +72,7 @@ class KillableApplication implements AutoCloseable {
         }
     }
 
-    /** Asked to end, it takes its database with it. */
+    /** Stops the application and asserts that its database stops too. */
     void mustEndInOrder() throws InterruptedException {
         ChildJvm asked = Objects.requireNonNull(running);
         asked.stop();
@@ -82,7 +82,7 @@ class KillableApplication implements AutoCloseable {
         assertThat(database.resolve("postmaster.pid")).doesNotExist();
     }
 
-    /** Waits for the moment of a kill, and leaves the processors to what works towards it. */
+    /** Waits for the moment to kill the application, leaving the CPU to the workers. */
     static void awaitMoment(Callable<Boolean> moment) {
         await().pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(1))
@@ -90,7 +90,7 @@ class KillableApplication implements AutoCloseable {
                 .until(moment);
     }
 
-    /** In order, so that its database ends as well. */
+    /** Stops the application gracefully, so that its database stops too. */
     @Override
     public void close() throws IOException, InterruptedException {
         if (running != null) {

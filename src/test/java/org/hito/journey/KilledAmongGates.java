@@ -75,7 +75,7 @@ class KilledAmongGates {
         projects.forEach(this::mustGoOn);
     }
 
-    /** Whoever is quick has the whole project done before everybody is killed, and its money is spent no more. */
+    /** A fast worker may have finished the project before the kill, after which no money can be spent. */
     private void mustGoOn(String id) {
         boolean closed = player.client()
                 .get("auditor", "/api/projects/" + id)
@@ -88,7 +88,7 @@ class KilledAmongGates {
         open(id).forEach(task -> player.complete("director", initiative, task, Map.of()));
     }
 
-    /** What was spent of it, by concept. */
+    /** Returns the concepts of the project's expenses. */
     private static List<String> moneyAgrees(ApiClient client, String id) {
         JsonNode project =
                 client.get("auditor", "/api/projects/" + id).must(200).body();
@@ -137,7 +137,7 @@ class KilledAmongGates {
         while (!workers.killed()) {
             ApiClient.Answer answer = spendOnce(id);
             if (answer.status() == 409) {
-                return; // its last gate has been passed
+                return; // the project has passed its last gate
             }
             spent.add(answer.must(201).body().path("concept").asString());
             if (areUnderWay()) {

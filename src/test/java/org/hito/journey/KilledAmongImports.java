@@ -38,7 +38,7 @@ class KilledAmongImports {
         service = service(client);
     }
 
-    /** A file is read, and waits for its word. */
+    /** Uploads a file, which is parsed and then waits for confirmation. */
     void bring(String name) {
         mark = name;
         read = client.bring("director", "/api/actor-imports", "firmas.csv", file(name))
@@ -53,7 +53,10 @@ class KilledAmongImports {
         awaitAnswered(workers, 2);
     }
 
-    /** @param deliveries how many are answered after it was confirmed: one is at its beginning, a few are in the middle of it */
+    /**
+     * @param deliveries how many deliveries to wait for after the confirmation: one reaches the start of the import, a few
+     *     its middle
+     */
     void confirm(UntilKilled workers, int deliveries) {
         confirmed.set(0);
         workers.work(() -> confirmed.set(client.post("director", "/api/actor-imports/" + read + "/confirm", Map.of())

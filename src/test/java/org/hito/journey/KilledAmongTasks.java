@@ -85,7 +85,7 @@ class KilledAmongTasks {
                 .must(201);
     }
 
-    /** Whoever is quick has the whole phase done before everybody is killed. */
+    /** A fast worker may have finished the whole phase before the kill. */
     private static boolean submitted(ApiClient client, String initiative, String phase) {
         return client.get("director", "/api/initiatives/" + initiative)
                 .must(200)

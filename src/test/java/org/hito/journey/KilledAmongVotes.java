@@ -24,7 +24,7 @@ class KilledAmongVotes {
     private static final int POINTS = Depth.of(3, 6);
     private static final int BALLOTS_BEFORE_THE_KILL = 6;
 
-    /** Votes that were answered, by round and member. */
+    /** The votes that the server acknowledged, by round and member. */
     private final Map<String, String> answered = new ConcurrentHashMap<>();
 
     private final ApiClient client;
@@ -134,7 +134,7 @@ class KilledAmongVotes {
         }
     }
 
-    /** A round that closed meanwhile answers 409, and then the ballot must not count. */
+    /** A round that has closed meanwhile returns 409, and then the ballot must not count. */
     private void cast(String round, String member) {
         String vote = member.equals("council3") ? "REJECT" : "APPROVE";
         Map<String, String> said = new LinkedHashMap<>(Map.of("vote", vote));
@@ -176,7 +176,7 @@ class KilledAmongVotes {
         assertThat(seen.path("status").asString()).isEqualTo(carried ? "CLOSED" : "OPEN");
     }
 
-    /** The seats whose first ballot stands in the trail. */
+    /** Returns the seats whose first ballot is in the audit log. */
     private List<String> castings(String round) {
         return client.get("auditor", "/api/audit?stream=body:" + promoterCouncil() + "&kind=council&limit=200")
                 .must(200)
@@ -210,7 +210,7 @@ class KilledAmongVotes {
                         .asString();
     }
 
-    /** With everybody there, so that it needs no notice. */
+    /** Begins the session with all members present, so that no notice period applies. */
     private void begun(String session) {
         client.post(
                         SECRETARY,

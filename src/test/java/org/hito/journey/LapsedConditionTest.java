@@ -190,7 +190,7 @@ class LapsedConditionTest extends ProjectJourney {
         return conditions.get(0);
     }
 
-    /** Its day is over. */
+    /** Fires the timer of the condition's due date. */
     private void lapse() {
         String instance = runtime.createProcessInstanceQuery()
                 .processInstanceBusinessKey(condition().path("id").asString())

@@ -131,7 +131,7 @@ class MembersTest {
         client.get("admin", path).must(404);
     }
 
-    /** What a reader of the schema sends. */
+    /** Returns the data that a client would send if it knew only the schema. */
     private Map<String, Object> data(String person, String form, Map<String, JsonNode> told) {
         String id = initiative.substring(initiative.lastIndexOf('/') + 1);
         JsonNode handed = client.get(person, "/api/forms/" + form + "?initiative=" + id)

@@ -21,7 +21,7 @@ record Player(ApiClient client, Clock clock) {
     static final List<String> EVERYBODY =
             Stream.concat(TEAM.stream(), COUNCIL.stream()).toList();
 
-    /** The id of a new initiative of the director. */
+    /** Registers an initiative as the director and returns its id. */
     String register(String name) {
         JsonNode form = client.get("director", "/api/forms/register-initiative")
                 .must(200)
@@ -35,7 +35,7 @@ record Player(ApiClient client, Clock clock) {
                 .asString();
     }
 
-    /** The id of a new project. */
+    /** Proposes a project and returns its id. */
     String propose(String person, String initiative, Map<String, JsonNode> told) {
         JsonNode form = client.get(person, "/api/forms/propose-project?initiative=" + initiative)
                 .must(200)
@@ -48,7 +48,7 @@ record Player(ApiClient client, Clock clock) {
                 .asString();
     }
 
-    /** The id of a person as the form of working groups offers them. */
+    /** Returns the id under which the working group form lists a person. */
     String offered(String initiative, String username) {
         String name = client.get(username, "/api/me")
                 .must(200)
@@ -68,7 +68,7 @@ record Player(ApiClient client, Clock clock) {
                 .orElseThrow();
     }
 
-    /** The id of a new working group with one member. */
+    /** Creates a working group with one member and returns its id. */
     String group(String initiative, String username) {
         return client.post(
                         "director",
@@ -97,7 +97,7 @@ record Player(ApiClient client, Clock clock) {
                 .toList();
     }
 
-    /** @param told answers that a reader of the schema would not choose by itself, by key */
+    /** @param told answers that override those derived from the schema, by key */
     void complete(String person, String initiative, JsonNode task, Map<String, JsonNode> told) {
         String path = "/api/tasks/" + task.path("id").asString();
         JsonNode form = client.get(person, path + "/form").must(200).body();

@@ -114,7 +114,7 @@ abstract class ProjectJourney extends InitiativeJourney {
                 .isEmpty();
     }
 
-    /** Events of its own history. */
+    /** Returns the events in the project's history. */
     List<String> events(String project) {
         return client.get("director", "/api/projects/" + project + "/history?limit=200")
                 .must(200)

@@ -326,7 +326,7 @@ class ProjectJourneyTest extends InitiativeJourney {
                 .isEqualTo(404);
     }
 
-    /** People read all of a sheet, and whoever takes the decision away has what the council had. */
+    /** The sheet shows everything that was sealed, and the decision's proof contains what the council received. */
     @Test
     void theSheetTellsAllThatWasSealedAndTheProofBringsItsFiles() throws Exception {
         String id = propose("director", MACRO);
@@ -796,7 +796,7 @@ class ProjectJourneyTest extends InitiativeJourney {
         complete("director", task, Map.of());
     }
 
-    /** Everybody does what is asked until nothing is. */
+    /** All users complete their tasks until none is left. */
     private void play(String id) {
         for (int step = 0; step < MOST_STEPS; step++) {
             if (EVERYBODY.stream().noneMatch(person -> {

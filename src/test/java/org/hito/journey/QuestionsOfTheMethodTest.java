@@ -267,7 +267,7 @@ class QuestionsOfTheMethodTest {
                         .with(as.person(stage.director())));
     }
 
-    /** One that has come as far as was wanted by now. */
+    /** Creates an indicator that has reached its target to date. */
     private String indicator(String subject, String name) {
         LocalDate today = calendar.today();
         String form = Answer.of(

@@ -24,7 +24,7 @@ import tools.jackson.databind.JsonNode;
 /** The path of every GET route, filled with ids from the database. */
 public final class ReadablePaths {
 
-    /** In the place of a variable that this test knows nothing for: what is not there must not fail either. */
+    /** Used for a path variable for which this test has no value. A request for a missing record must not crash either. */
     private static final String UNKNOWN = new UUID(0, 0).toString();
 
     private static final Pattern ID = Pattern.compile("[0-9a-f]{8}-[0-9a-f-]{27}|\\d+");
@@ -123,7 +123,7 @@ public final class ReadablePaths {
                 filled.add(path);
             }
         }
-        // what prints all papers of its thing does so alike for each
+        // a route that exports all of a record's documents works the same for every record
         boolean papers = pattern.matches(".*(evidence\\.zip|proof\\.zip|dossier\\.pdf|history\\.(csv|json))");
         // every table is read as CSV, which has all rows; the other formats show the same
         boolean sameRows = first.equals("tables") && !pattern.equals("/tables/{name}.csv");
@@ -180,7 +180,7 @@ public final class ReadablePaths {
         return jdbc.queryForList("SELECT * FROM (" + sql + ") AS these LIMIT " + each, String.class);
     }
 
-    /** Of each model that ran for the initiative the newest process: the others lead to the same pages. */
+    /** Uses the newest process instance of each model that ran for the initiative. The others lead to the same pages. */
     private List<String> steps(String initiative, String pattern) {
         List<String> paths = new ArrayList<>();
         Set<String> models = new HashSet<>();

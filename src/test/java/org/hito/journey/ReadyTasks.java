@@ -15,7 +15,7 @@ public final class ReadyTasks {
     private final JsonMapper json = new JsonMapper();
     private final ApiClient client;
 
-    /** @param port of an application in another process */
+    /** @param port the port of an application in another process */
     public ReadyTasks(int port) {
         this(new ApiClient(port));
     }
@@ -24,7 +24,7 @@ public final class ReadyTasks {
         this.client = client;
     }
 
-    /** @param data answers by field, as the interface takes them */
+    /** @param data the answers by field, as the REST API accepts them */
     public record Ready(String path, JsonNode data) {
 
         public String body() {
@@ -40,7 +40,7 @@ public final class ReadyTasks {
         return open(initiative());
     }
 
-    /** The second task instead, whose form is the longest of its phase; the first one is completed for it. */
+    /** Returns the second task, whose form is the longest of its phase, after completing the first. */
     public Ready withLongForm() {
         String initiative = initiative();
         Ready first = open(initiative);
@@ -78,7 +78,7 @@ public final class ReadyTasks {
         return new Ready("/api/tasks/" + task + "/complete", filler.fill(asked));
     }
 
-    /** Each field as the engine takes a variable, those of lists one by one. */
+    /** Converts each field to an engine variable. Fields in lists become separate variables. */
     public String variables(JsonNode data) {
         Map<String, Object> variables = new LinkedHashMap<>();
         add("", data, variables);

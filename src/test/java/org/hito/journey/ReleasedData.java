@@ -229,7 +229,7 @@ abstract class ReleasedData {
         assertThat(steps.all()).isEmpty();
     }
 
-    /** Where the trail of that time is silent, nothing is told to be wrong. */
+    /** Data that the old audit log did not record are not reported as differences. */
     @Test
     void whatWasWrittenThenIsCheckedWithoutThisServer(@TempDir Path folder) throws Exception {
         String scope = Depth.isThorough() ? "/api/audit" : "/api/initiatives/" + people.initiative("Cafés Especiales");
@@ -268,7 +268,7 @@ abstract class ReleasedData {
         assertThat(kinds).hasSizeGreaterThan(person.equals("admin") ? 10 : 40);
     }
 
-    /** Each list, and the first thing of it with all that is told about it. */
+    /** Reads each list, and all details of its first element. */
     @Test
     void everythingThatTheInterfaceToldIsToldStill() {
         List<String> paths = new JsonMapper()

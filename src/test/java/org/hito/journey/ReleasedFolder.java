@@ -23,7 +23,7 @@ import org.springframework.util.FileSystemUtils;
  */
 record ReleasedFolder(Database database, Path data) {
 
-    /** Just after the last thing that happened in it: the time at which it is opened. */
+    /** The time at which the folder is opened: just after its last recorded event. */
     static final String WRITTEN = "hito.test.written";
 
     static ReleasedFolder of(String commit) throws IOException, SQLException {
@@ -40,7 +40,7 @@ record ReleasedFolder(Database database, Path data) {
         return new ReleasedFolder(database, data);
     }
 
-    /** Whoever was signed in still is: sessions go by the time of the machine. */
+    /** Refreshes the sessions so that users stay signed in, because sessions expire by the system clock. */
     void open(DynamicPropertyRegistry settings, String written) throws SQLException {
         try (Connection owner = database.asOwner();
                 Statement statement = owner.createStatement()) {
@@ -53,7 +53,7 @@ record ReleasedFolder(Database database, Path data) {
         settings.add(WRITTEN, () -> written);
     }
 
-    /** A plain dump is SQL, rows between COPY and {@code \.}, and commands of psql, of which nothing here needs any. */
+    /** A plain dump contains SQL, rows between COPY and {@code \.}, and psql commands, which are not needed here. */
     private static void restore(BufferedReader dump, Connection owner) throws IOException, SQLException {
         StringBuilder sql = new StringBuilder();
         try (Statement statement = owner.createStatement()) {

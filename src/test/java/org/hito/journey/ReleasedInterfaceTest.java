@@ -117,7 +117,7 @@ class ReleasedInterfaceTest {
         assertThat(missing).as("form, field, and its type or option").isEmpty();
     }
 
-    /** Type and options of each field; fields of a group or list stand behind its path. */
+    /** Returns the type and options of each field. Fields in a group or list are prefixed with its path. */
     private static Map<String, Set<String>> fields(JsonNode level, String at) {
         Map<String, Set<String>> fields = new TreeMap<>();
         for (JsonNode component : level.path("components")) {
@@ -151,7 +151,7 @@ class ReleasedInterfaceTest {
                 .anyMatch(code::contains);
     }
 
-    /** Whether a record of settings has it: {@code hito.mail.public-url} is {@code publicUrl} of {@code hito.mail}. */
+    /** Whether a settings record binds the setting: {@code hito.mail.public-url} is {@code publicUrl} of {@code hito.mail}. */
     private static boolean isBound(String code, String setting) {
         int leaf = setting.lastIndexOf('.');
         int bound = code.indexOf("@ConfigurationProperties(\"" + setting.substring(0, leaf) + "\")");

@@ -27,12 +27,12 @@ class SchemaFiller {
     private final Map<String, JsonNode> told;
     private final Clock clock;
 
-    /** @param told answers by key that the client was told, such as {@code vote} */
+    /** @param told fixed answers by key, such as {@code vote} */
     SchemaFiller(Supplier<String> upload, Map<String, JsonNode> told) {
         this(upload, told, Clock.systemUTC());
     }
 
-    /** @param clock of the application, where it stands at another day */
+    /** @param clock the application's clock, if it is set to another day */
     SchemaFiller(Supplier<String> upload, Map<String, JsonNode> told, Clock clock) {
         this.upload = upload;
         this.told = told;

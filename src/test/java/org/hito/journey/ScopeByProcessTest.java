@@ -69,7 +69,7 @@ class ScopeByProcessTest extends InitiativeJourney {
         assertThat(open(id).path("definition").asString()).isEqualTo("decide-gate");
     }
 
-    /** Proposed, let through G0 and screened. */
+    /** Creates a project that has passed G0 and been screened. */
     private String screened(String name, Map<String, JsonNode> proposal, Map<String, JsonNode> facts) {
         Map<String, JsonNode> named = new HashMap<>(proposal);
         named.put("name", JsonMapper.shared().valueToTree(name));

@@ -100,7 +100,7 @@ class CalendarFileTest {
                 SESSION.organiser());
     }
 
-    /** Read back by two readers and held to the format and to the rules of its method. */
+    /** Parses the file with two libraries, and validates it against the format and the rules of its iCalendar method. */
     private static Calendar valid(String file) throws Exception {
         ICalendar other = Biweekly.parse(file).first();
         assertThat(other.validate(ICalVersion.V2_0)).as(file).isEmpty();

@@ -139,7 +139,7 @@ class EnrolmentNotificationTest {
         });
     }
 
-    /** A new firm, by its name. */
+    /** Proposes a new firm and returns its name. */
     private String proposed(UUID by) {
         String taxId = new TaxId(String.valueOf(NEXT.incrementAndGet())).toString();
         String name = "Firma " + UUID.randomUUID();

@@ -338,7 +338,7 @@ class FirmMailRequestsTest {
         return owed(firm, LocalDate.of(2026, 1, 12), LocalDate.of(2026, 2, 11));
     }
 
-    /** What the firm owes for a service, by the id of the delivery. */
+    /** Charges the firm for a service and returns the delivery's id. */
     private String owed(String firm, LocalDate day, LocalDate payBy) {
         String service = JsonPath.read(
                 send(
@@ -361,7 +361,7 @@ class FirmMailRequestsTest {
                 "$.id");
     }
 
-    /** An answered need of the firm, of which it is asked in three months; gives its path. */
+    /** Creates an answered need, about which the firm is asked in three months. Returns its path. */
     private String answered(String firm) {
         String service = JsonPath.read(
                 send(
@@ -393,7 +393,7 @@ class FirmMailRequestsTest {
         return need;
     }
 
-    /** What has gone to people without an account. */
+    /** Returns the mails sent to people without an account. */
     private List<Mail> letters() {
         return door.gone.stream()
                 .map(RecordingMailSender.Gone::mail)
@@ -401,7 +401,7 @@ class FirmMailRequestsTest {
                 .toList();
     }
 
-    /** The address in the mail that has gone to this contact. */
+    /** Returns the link in the mail sent to this contact. */
     private String link(String address) {
         return address(address, "/firms/");
     }

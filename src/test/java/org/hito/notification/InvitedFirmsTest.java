@@ -112,7 +112,7 @@ class InvitedFirmsTest {
         return Answer.of(mvc, 200, get("/tasks/" + id).accept(HTML).with(as.visitor(stage.director())));
     }
 
-    /** For three days, by a director who reads English. */
+    /** Creates a three-day event as a director who uses English. */
     private String convened() {
         LocalDate first = calendar.today().plusDays(20);
         return "/api/encounters/"
@@ -128,7 +128,7 @@ class InvitedFirmsTest {
                         "$.id");
     }
 
-    /** How a Spanish mail says it. */
+    /** Formats a date as a Spanish mail does. */
     private String day(int ahead) {
         return DateTimeFormatter.ofPattern("d MMM yyyy", Locale.forLanguageTag("es"))
                 .format(calendar.today().plusDays(ahead));

@@ -138,7 +138,7 @@ class InvitedPeopleTest {
                 .param("password", password);
     }
 
-    /** The last one that went there. */
+    /** Returns the link in the last mail sent to that address. */
     private String link(String mail, String path) {
         rounds.run();
         String letter = door.gone.stream()

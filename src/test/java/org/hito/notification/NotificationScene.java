@@ -51,7 +51,7 @@ public class NotificationScene {
         this.castBallot = castBallot;
     }
 
-    /** @param members the first one chairs */
+    /** @param members the first is the chair */
     record Council(UUID body, UUID director, UUID professional, List<UUID> members) {}
 
     record Before(Council council, UUID initiative, UUID item) {}
@@ -64,12 +64,12 @@ public class NotificationScene {
                 made.body(), person("director", "DIRECTOR"), person("professional", "PROFESSIONAL"), made.members());
     }
 
-    /** The director puts a milestone before the council; the round opens in the same transaction. */
+    /** The director submits a milestone to the council. The round opens in the same transaction. */
     Before called(Council council, String title) {
         return as(council.director, () -> community.inTransaction(() -> call(council, title)));
     }
 
-    /** An initiative begins; its first tasks wait. */
+    /** Starts an initiative, which opens its first tasks. */
     UUID begun(Council council) {
         return as(
                 council.director,

@@ -585,7 +585,7 @@ class SmtpIT {
         return people.stream().map(NotificationScene::address).toList();
     }
 
-    /** Its recipient and all of its parts, decoded. */
+    /** Returns the mail's recipient and all its parts, decoded. */
     private static String text(MimeMessage mail) {
         try {
             return mail.getAllRecipients()[0] + parts(mail);

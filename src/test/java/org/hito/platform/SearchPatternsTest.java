@@ -65,7 +65,7 @@ class SearchPatternsTest {
                 .isEqualTo(kept);
     }
 
-    /** An index answers only what is spelled as it is, and nothing fails where it is not. */
+    /** An expression index is used only if the query spells the expression identically, and a mismatch causes no error. */
     @ParameterizedTest
     @CsvSource({"project, name, project_words", "council_condition, text, council_condition_words"})
     void indexes_spell_it_the_same(String table, String column, String index) {

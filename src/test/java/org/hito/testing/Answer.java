@@ -15,7 +15,7 @@ public final class Answer {
 
     private Answer() {}
 
-    /** @param json what is sent, or null to send nothing */
+    /** @param json the request body, or null for none */
     public static String of(MockMvc mvc, int status, MockHttpServletRequestBuilder request, @Nullable String json) {
         return of(
                 mvc,
@@ -29,7 +29,7 @@ public final class Answer {
         return new String(bytes(mvc, status, request), StandardCharsets.UTF_8);
     }
 
-    /** A file. */
+    /** Returns the response body as bytes, for files. */
     public static byte[] bytes(MockMvc mvc, int status, RequestBuilder request) {
         try {
             MockHttpServletResponse response = mvc.perform(request).andReturn().getResponse();

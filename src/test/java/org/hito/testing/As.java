@@ -18,8 +18,8 @@ import org.springframework.security.test.web.servlet.request.SecurityMockMvcRequ
 import org.springframework.test.web.servlet.request.RequestPostProcessor;
 
 /**
- * Requests in the name of somebody, who is made if need be: people of the demonstration with their role there, everybody else
- * without one.
+ * Authenticates test requests as a user, who is created if necessary. Users of the demonstration get their role there, and
+ * all others get none.
  *
  * <pre>{@code
  * @Autowired As as;
@@ -47,7 +47,7 @@ public class As {
         return people.person(username);
     }
 
-    /** Value of the header {@code Authorization}. */
+    /** Returns the value of the {@code Authorization} header. */
     public String bearer(String username) {
         return "Bearer " + tokens.make(people.person(username).id()).token();
     }
@@ -59,7 +59,7 @@ public class As {
                 .token();
     }
 
-    /** Value of the cookie {@code SESSION}. */
+    /** Returns the value of the {@code SESSION} cookie. */
     public String session(String username) {
         return sessions.open(people.person(username));
     }
@@ -91,7 +91,7 @@ public class As {
         return visiting(session(id));
     }
 
-    /** The session of somebody, for requests that bring their own CSRF token or need none. */
+    /** Returns a user's session cookie, for requests that supply their own CSRF token or need none. */
     public Cookie cookie(UUID id) {
         return new Cookie("SESSION", session(id));
     }

@@ -20,7 +20,7 @@ public abstract class AuditedCommandsCheck {
 
     private List<Difference> differed = List.of();
 
-    /** @param kinds of records that these acts write */
+    /** @param kinds the record kinds that these commands write */
     protected AuditedCommandsCheck(String... kinds) {
         this.kinds = Set.of(kinds);
     }

@@ -36,7 +36,7 @@ final class BuildFingerprint {
         return this;
     }
 
-    /** All files below it: classes, models, forms, migrations and texts, by what is in them. */
+    /** Adds the content of all files below the folder: classes, models, forms, migrations and texts. */
     BuildFingerprint and(Path folder) {
         try (Stream<Path> found = Files.walk(folder)) {
             List<Path> files = found.filter(Files::isRegularFile).sorted().toList();

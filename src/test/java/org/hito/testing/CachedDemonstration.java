@@ -43,8 +43,8 @@ public final class CachedDemonstration {
     }
 
     /**
-     * Gives an application that is yet to start its data folder, with the demonstration in a database of its own. Where nobody has
-     * played it yet the folder stays away, and the application plays it.
+     * Creates the data folder for an application that has not started yet, with the demo data in its own database. If the
+     * demo data are not cached yet, no folder is created and the application generates them.
      */
     public static void begin(Path data) throws IOException, SQLException {
         CachedDemonstration kept = current();
@@ -63,7 +63,7 @@ public final class CachedDemonstration {
         }
     }
 
-    /** One at a time, until it is closed; a process that dies gives its turn back. */
+    /** Takes an exclusive lock until the channel is closed. The lock is released if the process dies. */
     FileChannel turn() throws IOException {
         Files.createDirectories(ALL);
         FileChannel turn =

@@ -61,7 +61,7 @@ public final class ChildJvm implements AutoCloseable {
         }
     }
 
-    /** The next line that contains the text; fails with all output if the process ends or five minutes pass before. */
+    /** Returns the next line that contains the text. Fails with all output if the process ends or five minutes pass first. */
     public String awaitLine(String text) throws InterruptedException {
         long end = System.nanoTime() + PATIENCE.toNanos();
         while (System.nanoTime() < end) {
@@ -78,7 +78,7 @@ public final class ChildJvm implements AutoCloseable {
         throw new AssertionError("No line with '" + text + "' in:\n" + String.join("\n", seen));
     }
 
-    /** All output of a process that ends by itself. */
+    /** Waits for the process to end and returns all its output. */
     public String awaitEnd() throws InterruptedException {
         if (!process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
             throw new AssertionError("Still running");

@@ -59,15 +59,15 @@ public class Community {
         this.councils = councils;
     }
 
-    /** @param members the first one chairs */
+    /** @param members the first is the chair */
     public record Council(UUID body, UUID admin, List<UUID> members, List<UUID> seats) {}
 
-    /** A body with as many filled seats as wanted, of the institutions {@code Entidad 1}, {@code Entidad 2} and so on. */
+    /** Creates a body with this many filled seats, for the institutions {@code Entidad 1}, {@code Entidad 2} and so on. */
     public Council council(BodyKind kind, String name, int members, CouncilRule rule) {
         return council(kind, name, members, rule, null);
     }
 
-    /** The council that advises an initiative, each of its members the manager of another firm. */
+    /** Creates an initiative's advisory council, in which each member manages a different firm. */
     public Council advisers(UUID initiative, int members) {
         for (int i = 0; i < members; i++) {
             takesPart(initiative, "Empresa asesora " + (i + 1), ActorKind.FIRM);
@@ -100,7 +100,7 @@ public class Community {
         return new Council(body, admin, people, seats);
     }
 
-    /** Somebody new; the username is the name and the id. */
+    /** Creates a person whose username is the name followed by the id. */
     public UUID person(String name, @Nullable String role) {
         UUID id = UUID.randomUUID();
         jdbc.sql(
@@ -112,7 +112,7 @@ public class Community {
                 jdbc.sql("INSERT INTO person_role (person, role) VALUES (?, ?)")
                         .params(id, role)
                         .update();
-                // a role that the trail does not tell of counts as slipped in
+                // a role without an audit entry would be reported as tampering
                 auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "identity.role-given")
                         .with("person", id.toString())
                         .with("name", name)
@@ -122,7 +122,7 @@ public class Community {
         return id;
     }
 
-    /** An organisation of that kind takes part in an initiative. */
+    /** Adds an organisation of that kind to an initiative. */
     public void takesPart(UUID initiative, String name, ActorKind kind) {
         run(
                 person("teller", null),
@@ -147,7 +147,7 @@ public class Community {
         return transaction.execute(status -> work.get());
     }
 
-    /** A ballot with everything that its vote asks for. */
+    /** Returns a ballot with all the fields that its vote requires. */
     public static BallotContent said(Vote vote) {
         return new BallotContent(
                 vote,

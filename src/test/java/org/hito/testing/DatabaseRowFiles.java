@@ -17,7 +17,7 @@ import org.postgresql.copy.CopyManager;
 /** Saves a database's rows as one file per table, and loads them into any database with the same migrations. */
 final class DatabaseRowFiles {
 
-    /** What rows said before as well, by names that are files too. */
+    /** Lists the tables, including those with earlier row versions. The names also serve as file names. */
     private static final String TABLES =
             """
             SELECT quote_ident(n.nspname) || '.' || quote_ident(c.relname) FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
@@ -36,7 +36,7 @@ final class DatabaseRowFiles {
         this.folder = folder;
     }
 
-    /** What people do meanwhile is in all tables or in none. */
+    /** Reads one consistent snapshot, so that a concurrent change is in all tables or in none. */
     void take(Connection from) throws SQLException, IOException {
         from.setAutoCommit(false);
         from.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
@@ -53,7 +53,10 @@ final class DatabaseRowFiles {
         from.rollback();
     }
 
-    /** Instead of what the migrations have left there; rows that fit one another are not checked again, nor told to triggers. */
+    /**
+     * Replaces the rows that the migrations created. The rows are already consistent, so foreign key checks and triggers are
+     * skipped.
+     */
     void putInto(Connection superuser) throws SQLException, IOException {
         superuser.setAutoCommit(false);
         try (Statement statement = superuser.createStatement()) {

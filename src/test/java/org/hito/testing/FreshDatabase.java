@@ -55,7 +55,7 @@ class FreshDatabase implements ApplicationContextInitializer<ConfigurableApplica
                                 folder)));
     }
 
-    /** A test may name another one. */
+    /** Whether the environment uses this database. A test may configure another one. */
     static boolean isUsedBy(ConfigurableEnvironment environment) {
         PropertySource<?> own = environment.getPropertySources().get(SETTINGS);
         return own != null && Objects.equals(own.getProperty(URL), environment.getProperty(URL));

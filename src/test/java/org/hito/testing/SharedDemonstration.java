@@ -26,7 +26,7 @@ class SharedDemonstration implements ApplicationContextInitializer<ConfigurableA
     @Override
     public void initialize(ConfigurableApplicationContext context) {
         ConfigurableEnvironment environment = context.getEnvironment();
-        // a test that brings a database of its own has its reasons
+        // a test that configures its own database is left alone
         if (environment.acceptsProfiles(Profiles.of("demo"))
                 && FreshDatabase.isUsedBy(environment)
                 && environment.getProperty("demo.cached", Boolean.class, true)) {

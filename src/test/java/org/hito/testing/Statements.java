@@ -37,10 +37,10 @@ public class Statements {
 
     private static final ThreadLocal<@Nullable List<Statement>> HEARD = new ThreadLocal<>();
 
-    /** @param values those that were put in, so that two statements that are alike ask the same */
+    /** @param values the bound parameters, so that equal statements are the same query */
     public record Statement(String sql, String values) {}
 
-    /** Work that may fail. */
+    /** Work that may throw an exception. */
     public interface Work {
         void run() throws Exception;
     }
@@ -123,7 +123,7 @@ public class Statements {
 
         @Override
         public void afterQuery(ExecutionInfo execution, List<QueryInfo> queries) {
-            // heard before
+            // already recorded before the query
         }
     }
 }

@@ -50,7 +50,7 @@ public final class TestPostgres {
     private TestPostgres() {
         try {
             server = TestServer.startBelow(Path.of("target", "test-postgres"));
-            // after the contexts, which would wait for it otherwise
+            // stop after the Spring contexts, which would otherwise wait for the server
             SpringApplication.getShutdownHandlers().add(server::stop);
             admin = server.superuser("postgres");
             List<String> leftovers = leftovers();
@@ -73,19 +73,19 @@ public final class TestPostgres {
         return INSTANCE.copy(TEMPLATE);
     }
 
-    /** A new database without a table. */
+    /** A new database without tables. */
     public static Database empty() {
         return INSTANCE.copy("template1");
     }
 
-    /** A new database with all migrations on a server that knows no language, as many are set up. */
+    /** A new database with all migrations and the C locale, as on many servers. */
     public static Database ofLocaleC() {
         Database plain = INSTANCE.copy("template0 ENCODING 'UTF8' LOCALE_PROVIDER libc LOCALE 'C'");
         migrate(plain);
         return plain;
     }
 
-    /** Whoever may put rows in without their rules. */
+    /** Returns a superuser connection, which may insert rows without triggers and foreign key checks. */
     public static Connection asSuperuser(String url) throws SQLException {
         return INSTANCE.server.superuser(name(url));
     }

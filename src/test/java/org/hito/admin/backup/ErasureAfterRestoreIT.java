@@ -96,7 +96,7 @@ class ErasureAfterRestoreIT {
         }
     }
 
-    /** Where a word of the person stands, now or before its last change. */
+    /** Returns the places that contain the person's data, in current or earlier row versions. */
     private List<String> places(TestPostgres.Database database) throws Exception {
         try (Connection owner = database.asOwner()) {
             return JdbcClient.create(new SingleConnectionDataSource(owner, true))

@@ -45,7 +45,7 @@ class ErasedFormsTest {
     @Autowired
     PeopleRegister register;
 
-    /** Letters only, as names have them. */
+    /** A unique marker made of letters only, like a real name. */
     private final String mark = UUID.randomUUID()
             .toString()
             .substring(0, 8)
@@ -150,7 +150,7 @@ class ErasedFormsTest {
                 as.view("admin").id(), () -> register.add(new NewPerson(username.toLowerCase(), name, null, Set.of())));
     }
 
-    /** Answers where it is read. */
+    /** Creates a finding and returns its API path. */
     private String finding(String text) {
         String sent =
                 "{\"data\":{\"title\":\"Falta una firma\",\"words\":\"%s\",\"owner\":\"%s\",\"due\":\"2199-03-01\"}}"

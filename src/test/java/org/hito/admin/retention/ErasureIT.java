@@ -131,7 +131,7 @@ class ErasureIT {
                 }));
     }
 
-    /** It may spell the name, and may be a word of any text. */
+    /** A username may spell out the person's name, but may also be an ordinary word in any text. */
     @Test
     void a_username_goes_from_the_entries_of_its_account_and_stays_in_texts() {
         String username = "rpenuela" + mark;
@@ -254,7 +254,7 @@ class ErasureIT {
         assertThat(standing.lost()).noneMatch(it -> it.id().equals(person));
     }
 
-    /** Or what the person did would be told of somebody else. */
+    /** The account cannot be reused, or the person's actions would be attributed to another person. */
     private void closed_for_good() {
         String account = "/api/people/" + person;
         send(409, "admin", patch(account), "{\"displayName\":\"Persona Distinta\",\"enabled\":true}");
@@ -289,7 +289,7 @@ class ErasureIT {
         assertThat(tablesWith(mark)).isEmpty();
     }
 
-    /** By then the preview is gone, and reasons of others still have the name. */
+    /** After the erasure its preview is gone, while reasons written by others still contain the name. */
     @Test
     void its_entry_tells_what_went_and_what_stays_until_when() {
         CouncilScene.Before body = council.council(5);
@@ -360,7 +360,7 @@ class ErasureIT {
                 mvc, 200, get("/audit/streams/system/" + erasureEntry.entry()).with(as.visitor("auditor")));
     }
 
-    /** As if an administrator had taken them one by one. */
+    /** The roles are logged as if an administrator had removed them one by one. */
     @Test
     void roles_that_go_are_on_record() {
         send(200, "admin", patch("/api/people/" + person), "{\"roles\":[\"PROFESSIONAL\",\"SECRETARY\"]}");
@@ -404,7 +404,7 @@ class ErasureIT {
         send(204, "admin", post(path), "{}");
     }
 
-    /** As after the restoring of a backup that was made before. */
+    /** Simulates restoring a backup that was made before the erasure. */
     @Test
     void an_erasure_that_the_trail_does_not_know_is_repeated() throws Exception {
         Files.createDirectories(data);
@@ -422,7 +422,7 @@ class ErasureIT {
         assertThat(standing.lost()).noneMatch(it -> it.id().equals(person));
     }
 
-    /** Every table that holds them, the trail among them. */
+    /** Returns every table that contains the text, including the audit log. */
     private List<String> tablesWith(String words) {
         return jdbc
                 .sql("SELECT table_name FROM information_schema.tables WHERE table_schema = current_schema()"

@@ -131,7 +131,7 @@ class StepHistoryCompactorIT {
         jdbc.sql(shift).param(-1).update();
     }
 
-    /** All that the views tell, today and as it stood. */
+    /** Returns digests of the engine views, for today and as of each given day. */
     private List<String> rows(List<Instant> days) {
         List<String> told = new ArrayList<>();
         for (String view : List.of("engine_process", "engine_step")) {
@@ -156,7 +156,7 @@ class StepHistoryCompactorIT {
                 .single();
     }
 
-    /** Diagrams, times of steps, and both as they stood. */
+    /** Returns the diagrams and step times, both current and as of a past date. */
     private Map<String, String> answers() {
         Map<String, String> answers = new LinkedHashMap<>();
         LocalDate today = calendar.today();
@@ -182,7 +182,7 @@ class StepHistoryCompactorIT {
         return Answer.of(mvc, 200, get(path).with(as.visitor("auditor"))).replaceAll(SECRET_OF_PAGE, "");
     }
 
-    /** Entries until then with all that they say. */
+    /** Returns a digest of the audit entries before that time, including their values. */
     private String auditLog(Instant until) {
         return jdbc.sql(
                         """

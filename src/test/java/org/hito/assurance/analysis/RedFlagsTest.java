@@ -178,7 +178,7 @@ class RedFlagsTest {
                 .contains("pagado a gobernacion del norte: 200 COP, Papel");
     }
 
-    /** Whom they paid, and with which file, stands in the rows alone. */
+    /** For older entries, the payee and the evidence file are stored only in the table rows. */
     @Test
     void entries_of_earlier_versions_are_told_apart_too() {
         String contribution = contribution().substring(CONTRIBUTIONS.length() + 1);
@@ -209,7 +209,7 @@ class RedFlagsTest {
         assertThat(read(found(RedFlag.NO_RECEIPT), ".entry.data.name")).containsExactly("Papelería Tres (aporte)");
     }
 
-    /** Money that has come, of which something can be spent. */
+    /** Creates a received contribution from which money can be spent. */
     private String contribution() {
         String made = send(
                 CONTRIBUTIONS,
@@ -298,7 +298,7 @@ class RedFlagsTest {
         assertThat(read(found, ".day")).hasSize(1);
     }
 
-    /** Whoever owns the database takes an entry out of the lists: it is named, and there again after the next look at everything. */
+    /** The database owner removes an entry from the red flag lists. This is reported, and the next full scan restores it. */
     @Test
     void a_clue_that_was_hidden_is_missed() {
         LocalDate day = calendar.today().minusDays(90);
@@ -319,7 +319,7 @@ class RedFlagsTest {
     void every_list_is_the_auditors_alone_and_costs_the_same_however_much_it_finds() throws Exception {
         String opened;
         do {
-            // whatever others have written is looked through first
+            // entries written by other tests are scanned first
             opened = mvc.perform(get("/audit/clues").with(as.visitor(auditor)))
                     .andReturn()
                     .getResponse()
@@ -376,7 +376,7 @@ class RedFlagsTest {
                 null);
     }
 
-    /** Of this initiative: others have their own. */
+    /** Reads only this initiative's results, because other tests create their own. */
     private List<String> read(String found, String path) {
         return JsonPath.read(found, mine(path));
     }

@@ -110,7 +110,7 @@ class FindingTest {
         assertThat(JsonPath.<String>read(refused, "$.errors[0].field")).isEqualTo("entry");
     }
 
-    /** Nobody answers for a person whose account is closed. */
+    /** A person whose account is closed can no longer answer. */
     @Test
     void a_finding_whose_owner_has_left_is_given_to_somebody_else() {
         UUID auditor = community.person("auditor", "AUDITOR");
@@ -148,7 +148,7 @@ class FindingTest {
         assertThat(visit(auditor, get("/audit/search?words=" + next))).contains("para que responda a más tardar el");
     }
 
-    /** The owner may also be changed while all can answer, from the page. */
+    /** The owner can also be changed on the page while the current owner is still able to answer. */
     @Test
     void an_auditor_changes_the_owner_while_an_answer_is_awaited() throws Exception {
         UUID auditor = community.person("auditor", "AUDITOR");
@@ -171,7 +171,7 @@ class FindingTest {
                 .doesNotContain("access.refused");
     }
 
-    /** Nothing would be left to do for whoever got it, and who had answered would not see it any more. */
+    /** A new owner would have nothing to do, and the person who answered would lose access to the finding. */
     @Test
     void a_finding_that_was_answered_stays_with_who_answered() {
         UUID auditor = community.person("auditor", "AUDITOR");
@@ -202,7 +202,7 @@ class FindingTest {
         assertThat(visit(next, get("/findings"))).contains("Respondió next el ");
     }
 
-    /** An answer does not wait for an auditor who has left. */
+    /** The review of an answer does not wait for an auditor who has left. */
     @Test
     void another_auditor_looks_at_the_answer_where_the_writer_has_left() {
         UUID writer = community.person("writer", "AUDITOR");
@@ -224,7 +224,7 @@ class FindingTest {
         complete(auditor, "judge-answer", "{\"data\":{\"decision\":\"CLOSE\",\"grounds\":\"Está completo\"}}");
     }
 
-    /** Whoever comes back to an entry goes on with what was begun there, and never with what was begun about another one. */
+    /** Returning to an entry resumes the draft for that entry, never the draft for another one. */
     @Test
     void each_entry_has_a_draft_of_its_own() throws Exception {
         UUID auditor = community.person("auditor", "AUDITOR");
@@ -258,7 +258,7 @@ class FindingTest {
         assertThat(visit(auditor, get(first))).contains("Del primero");
     }
 
-    /** As the page sends it that was opened there. */
+    /** Fills in the request as the form opened at that page would send it. */
     private MockHttpServletRequestBuilder typed(
             MockHttpServletRequestBuilder request, UUID person, String page, String title) {
         String topic = visit(person, get(page)).replaceFirst("(?s).*name=\"_topic\" value=\"([^\"]*)\".*", "$1");

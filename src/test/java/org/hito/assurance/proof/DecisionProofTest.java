@@ -145,7 +145,7 @@ class DecisionProofTest {
         assertThat(answer(chair).getStatus()).as("once recused").isEqualTo(403);
     }
 
-    /** As the page of the round says it. */
+    /** The index shows the same as the round's page. */
     @Test
     void the_index_says_who_asked_for_a_recusal_and_who_ruled_on_it_and_why() throws Exception {
         Before council = councils.council(4);

@@ -62,7 +62,7 @@ class PreparedProofsTest {
         assertThat(file).doesNotExist();
     }
 
-    /** One is written at a time, so once this one begins, those before it are done. */
+    /** Proofs are written one at a time, so when this one begins, all earlier ones are done. */
     private void finish(String about) throws InterruptedException {
         CountDownLatch begun = new CountDownLatch(1);
         shelf.make(person, about, proof(begun::countDown));

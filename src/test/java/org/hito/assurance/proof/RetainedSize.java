@@ -19,7 +19,7 @@ final class RetainedSize {
 
     private RetainedSize() {}
 
-    /** Letters and bytes that it leads to, also through what its lambdas have caught. */
+    /** Counts the characters and bytes reachable from the object, including values captured by lambdas. */
     static long by(Object root) {
         Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
         Deque<Object> left = new ArrayDeque<>(Set.of(Optional.of(root)));
@@ -57,7 +57,7 @@ final class RetainedSize {
         }
     }
 
-    /** Parts of the application are there whether it is or not. */
+    /** Spring beans do not count, because they exist regardless of the measured object. */
     private static boolean isData(Class<?> type) {
         return type.getName().startsWith("tools.jackson.databind.node.")
                 || (type.getName().startsWith("org.hito.")

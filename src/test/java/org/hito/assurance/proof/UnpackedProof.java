@@ -22,7 +22,7 @@ public record UnpackedProof(Path folder) {
     /** Class folders by source text. */
     private static final Map<String, Path> COMPILED = new HashMap<>();
 
-    /** @param says all that the program printed */
+    /** @param says the program's complete output */
     public record Verdict(int exit, String says) {}
 
     public static UnpackedProof of(byte[] zip, Path folder) throws IOException {
@@ -91,7 +91,7 @@ public record UnpackedProof(Path folder) {
                 .start();
     }
 
-    /** Paths as they stand in the list of files, in its order. */
+    /** Returns the paths in the form and order of the proof's file list. */
     public List<String> files() throws IOException {
         try (Stream<Path> files = Files.walk(folder)) {
             return files.filter(Files::isRegularFile)

@@ -156,7 +156,7 @@ class WholeProofIT {
         assertThat(compared.exit()).isZero();
     }
 
-    /** Links of its pages to what is not in it. */
+    /** Returns the links on the proof's pages whose targets are missing from the proof. */
     private static Set<String> leadNowhere(UnpackedProof proof) throws Exception {
         Set<String> lost = new TreeSet<>();
         for (String page : proof.files()) {
@@ -188,7 +188,7 @@ class WholeProofIT {
         assertThat(proof.text("index.en.html")).contains("Cast by " + voted.get("name") + ", substitute");
     }
 
-    /** What was put to the council and how votes were given, as the page of the round says. */
+    /** The index shows the question put to the council and how votes were cast, as the round's page does. */
     @Test
     void the_index_of_a_decision_says_what_was_asked_and_how_votes_were_given() throws Exception {
         Map<String, Object> shown = jdbc.queryForMap(
@@ -208,7 +208,7 @@ class WholeProofIT {
                 .contains("<small>a mano alzada</small>", "votación terminada el");
     }
 
-    /** The condition, where it stands, until when, and what was shown with its files. */
+    /** The index shows the condition, its status, its deadline, and the evidence with its files. */
     @Test
     void the_index_of_a_decision_names_its_conditions() throws Exception {
         Map<String, Object> met = jdbc.queryForMap(
@@ -233,7 +233,7 @@ class WholeProofIT {
         assertThat(leadNowhere(proof)).isEmpty();
     }
 
-    /** Papers are read when they are written, one after the other: what is gathered before names them. */
+    /** Documents are loaded one at a time as they are written. The data collected beforehand only refer to them. */
     @Test
     void many_large_dossiers_take_no_more_memory_than_few() {
         assertThat(heldWith(8) - heldWith(0))
@@ -317,7 +317,7 @@ class WholeProofIT {
                 () -> initiative == null ? proofs.ofEverything() : proofs.ofInitiative(initiative));
     }
 
-    /** Written without anybody being signed in, as in the background. */
+    /** Writes the proof without a signed-in user, as the background job does, and verifies it. */
     private UnpackedProof fits(Proofs.Proof proof) throws Exception {
         ByteArrayOutputStream zip = new ByteArrayOutputStream();
         proof.writeTo(zip, percent -> {});

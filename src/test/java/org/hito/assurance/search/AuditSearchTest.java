@@ -51,7 +51,7 @@ class AuditSearchTest {
     @Test
     void entries_are_found_by_their_sentence_and_by_the_names_that_they_keep_as_ids() {
         Stage stage = scene.registered();
-        // others have registered hundreds of initiatives and strangers
+        // other tests have registered hundreds of initiatives and strangers
         String name = scene.initiative(stage).name().replaceFirst(".* ", "");
         UUID stranger = scene.person("stranger", null);
         read(404, stranger, "/api/initiatives/" + stage.initiative());
@@ -72,7 +72,10 @@ class AuditSearchTest {
         assertThat(events(read(200, auditor, SEARCH + hash.substring(0, 16)))).containsExactly("access.refused");
     }
 
-    /** With its quotes, commas, days and colons, whatever an entry keeps as an id, a constant or not at all. */
+    /**
+     * The sentence includes quotes, commas, dates and colons, and parts that the entry stores as an id, as a constant or not
+     * at all.
+     */
     @Test
     void a_copied_sentence_finds_its_entry() {
         Stage stage = scene.registered();
@@ -91,7 +94,7 @@ class AuditSearchTest {
                         .contains(event));
     }
 
-    /** What was asked for is on record by its address alone, which names a vote by its id and may go on behind its part. */
+    /** A rejected request is logged only by its URL, which may identify a round by id or have further path segments. */
     @Test
     void a_copied_refusal_finds_its_entry() {
         Stage stage = scene.registered();
@@ -154,7 +157,7 @@ class AuditSearchTest {
 
     @Test
     void an_amount_finds_itself_alone_however_it_was_written() {
-        // one that no other test enters
+        // an amount that no other test enters
         String digits =
                 String.valueOf(100_000_000 + Math.floorMod(UUID.randomUUID().hashCode(), 900_000_000));
         String grouped = digits.replaceAll("(?<=\\d)(?=(\\d{3})+$)", ".");
@@ -242,7 +245,7 @@ class AuditSearchTest {
                 .containsOnly("named-" + one, "named-" + other);
     }
 
-    /** Whom entries of people tell of. */
+    /** Returns the people that the listed entries are about. */
     private static List<String> about(String page) {
         return JsonPath.read(page, "$.items[*].data.person");
     }

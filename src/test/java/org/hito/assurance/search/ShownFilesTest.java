@@ -21,7 +21,7 @@ class ShownFilesTest {
 
     private static final String ID = "00000000-0000-4000-8000-00000f11e5aa";
 
-    /** Each with the file {@code :file}, of the initiative {@code :initiative} and the person {@code :person}. */
+    /** Each statement uses the file {@code :file}, the initiative {@code :initiative} and the person {@code :person}. */
     private static final List<String> LISTED = List.of(
             """
             INSERT INTO operation_representation VALUES (:id, 1, :initiative, 'a', 'b', 'c', 'd', 'e', '[]', 'PARTLY', NULL, ARRAY[:file], :person, now())

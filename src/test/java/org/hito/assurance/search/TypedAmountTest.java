@@ -59,7 +59,7 @@ class TypedAmountTest {
         assertThat(TypedAmount.pattern(typed, ',')).isNull();
     }
 
-    /** Entries keep the currency elsewhere, or not at all. */
+    /** Entries store the currency in a separate field, or not at all. */
     @ParameterizedTest
     @ValueSource(
             strings = {

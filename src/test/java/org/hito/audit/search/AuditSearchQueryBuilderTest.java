@@ -23,7 +23,7 @@ class AuditSearchQueryBuilderTest {
     @Autowired
     JdbcClient jdbc;
 
-    /** Of 8,000 entries the oldest have the word, or tell of the thing, in turn. */
+    /** Of 8,000 entries, the oldest alternately contain the word or refer to the record. */
     @ParameterizedTest
     @CsvSource({"0, 1", "2, 1", "40, 1", "5500, 1", "8000, 1", "0, 300", "2, 300", "5500, 300"})
     void theNewestAreFound(int having, int ids) {
@@ -48,7 +48,7 @@ class AuditSearchQueryBuilderTest {
         assertNewestFrom(having, finder);
     }
 
-    /** The newest of those that tell of a thing stand before, around or behind the last entry that is looked up one by one. */
+    /** The newest matching entries come before, around or after the last entry that is looked up individually. */
     @ParameterizedTest
     @CsvSource({
         "0, false",
@@ -82,7 +82,7 @@ class AuditSearchQueryBuilderTest {
         assertNewestFrom(having, finder);
     }
 
-    /** The oldest entries are of two events of one kind in turn, and all that are newer of another. */
+    /** The oldest entries alternate between two events of one kind. All newer entries are of another kind. */
     @ParameterizedTest
     @CsvSource({"0, false", "3, false", "300, false", "3, true", "300, true"})
     void aKindGivesTheNewestOfAllItsEvents(int having, boolean withWord) {

@@ -13,10 +13,10 @@ import org.springframework.context.annotation.Configuration;
 @EnableAutoConfiguration
 public class BareStarter {
 
-    /** @param args port, and a folder of which the first start makes the data that later ones find */
+    /** @param args the port, and a data folder that the first start creates and later starts reuse */
     public static void main(String[] args) throws IOException {
         File folder = new File(args[1]);
-        // stops with this process, by a hook of its own
+        // stops with this process, through its own shutdown hook
         EmbeddedPostgres server = EmbeddedPostgres.builder()
                 .setOverrideWorkingDirectory(new File(folder, "programs"))
                 .setDataDirectory(new File(folder, "data"))
@@ -31,7 +31,7 @@ public class BareStarter {
                 "camunda.bpm.auto-deployment-enabled", "false",
                 "camunda.bpm.authorization.enabled", "false",
                 "spring.config.location", "optional:classpath:/nothing/"));
-        // both hooks would run at once, and the engine wait half a minute for a server that is gone
+        // otherwise both hooks run at once, and the engine waits half a minute for a server that is gone
         application.setRegisterShutdownHook(false);
         application.run();
     }

@@ -23,7 +23,7 @@ import org.postgresql.copy.CopyManager;
  */
 final class CopiedAuditLog {
 
-    /** What the application makes of entries is made anew. */
+    /** The audit tables. Data that the application derives from entries are rebuilt. */
     static final List<String> TABLES = List.of(
             "audit_entry",
             "audit_value",
@@ -38,7 +38,7 @@ final class CopiedAuditLog {
             "portfolio_clue",
             "portfolio_clue_looked");
 
-    /** People stay the ones they are, and bodies with their seats, also those of an initiative, and are added once. */
+    /** People, bodies and seats are not copied, even those of an initiative, so the entries that add them are left out. */
     private static final String ENTRIES =
             """
             SELECT e.stream, e.seq, e.at::text, e.actor_kind, e.actor::text, e.event, e.leaf, v.salt, v.data
@@ -55,8 +55,8 @@ final class CopiedAuditLog {
     }
 
     /**
-     * The application would take these up after its start, which takes ten minutes with the indexes in place. A new table is the one
-     * that PostgreSQL fills on all cores.
+     * Builds the search index, which would take the application ten minutes after its start with the indexes in place. It
+     * uses a new table, because PostgreSQL fills only new tables on all cores.
      */
     private static final String WORDS =
             """
@@ -77,7 +77,7 @@ final class CopiedAuditLog {
     private final CheckpointKey key;
     private final Map<String, List<Entry>> streams = new LinkedHashMap<>();
 
-    /** @param key signs what is added to each history, as commits are signed */
+    /** @param key signs the entries added to each stream, as commits are signed */
     CopiedAuditLog(Connection database, Words words, Distinct distinct, int copies, CheckpointKey key)
             throws SQLException {
         this.key = key;
@@ -176,7 +176,7 @@ final class CopiedAuditLog {
         }
     }
 
-    /** Of streams that go on. */
+    /** Returns the heads of the existing streams, to which entries are appended. */
     private Map<String, Head> heads() throws SQLException {
         Map<String, Head> heads = new LinkedHashMap<>();
         try (Statement statement = database.createStatement();

@@ -25,14 +25,14 @@ final class DependentRows {
     private final Set<String> ids = new HashSet<>();
     private final List<Line> lines = new ArrayList<>();
 
-    /** What hangs on all initiatives and organisations. */
+    /** Returns the rows that depend on any initiative or organisation. */
     static DependentRows ofAll(List<Line> all) {
         Set<String> ids = new HashSet<>();
         all.stream().filter(it -> it.table().isOneOf(BEGIN)).forEach(it -> ids.addAll(it.key()));
         return new DependentRows(all, ids);
     }
 
-    /** @param begin ids that are somebody's for sure */
+    /** @param begin the root ids, which are known to belong to the copied records */
     DependentRows(List<Line> all, Set<String> begin) {
         ids.addAll(begin);
         Set<String> shared = new HashSet<>();

@@ -15,15 +15,15 @@ final class Distinct {
     private final List<Line> lines;
     private final Map<Table, Map<Integer, Long>> spans = new HashMap<>();
 
-    /** By id what JSON says of a value that has changed, and the value. */
+    /** By id: the JSON fragment of each changed value, and its new value. */
     private final Map<String, Map<String, Part>> changed = new HashMap<>();
 
-    /** @param lines that are copied */
+    /** @param lines the rows to copy */
     Distinct(List<Line> lines) {
         this.lines = lines;
     }
 
-    /** What is unique by itself is known by it elsewhere too, and is another word wherever it stands. */
+    /** A value that is unique on its own also identifies its row elsewhere, so it is replaced wherever it occurs. */
     Map<String, Part> words() {
         Map<String, Part> words = new HashMap<>();
         for (Line line : lines) {
@@ -41,7 +41,7 @@ final class Distinct {
         return words;
     }
 
-    /** Cells of this line that have to change, by their place. */
+    /** Returns the cells of this row that must change, by column index. */
     Map<Integer, Part> of(Line line, Words words) {
         Map<Integer, Part> others = new HashMap<>();
         for (List<Integer> index : line.table().unique()) {
@@ -67,7 +67,7 @@ final class Distinct {
         return others;
     }
 
-    /** What the trail says of a line that has changed, with the number that it has now. */
+    /** Returns the audit log's JSON for a changed row, with the row's new number. */
     Text told(String json, Words words) {
         List<Part> parts = new ArrayList<>();
         int from = 0;
@@ -110,7 +110,7 @@ final class Distinct {
                 : new Part.Name(value);
     }
 
-    /** How many numbers lie between the first and the last of a column. */
+    /** The size of the range from the first to the last number in a column. */
     private long span(Table table, int place) {
         return spans.computeIfAbsent(table, it -> new HashMap<>()).computeIfAbsent(place, column -> {
             List<Long> numbers = new ArrayList<>();

@@ -34,7 +34,7 @@ public final class EnlargeFolder {
                 "%s is %d times as large, after %d s%n", args[0], times, (System.nanoTime() - begin) / 1_000_000_000);
     }
 
-    /** @param data folder of a Hito that does not run */
+    /** @param data the data folder of an instance that is not running */
     public static void enlarge(Path data, int times) throws SQLException, IOException {
         if (!Files.exists(data.resolve("postgres"))) {
             throw new IllegalArgumentException(data + " is no data folder with a database: start Hito on it once");

@@ -12,10 +12,10 @@ import org.springframework.jdbc.core.JdbcTemplate;
 /** Lists the pages whose data grow with a community, each with the users who open it. */
 public final class GrowingPages {
 
-    /** @param name the same in every database, which its path is not */
+    /** @param name the same in every database, unlike the path */
     public record Page(String reader, String name, String path) {}
 
-    /** Of the initiative that operates. */
+    /** The page of the operating initiative. */
     private static final String ONE = "/initiatives/{one}";
 
     private static final String ERASURE = "/people/{person}/erasure";
@@ -23,12 +23,12 @@ public final class GrowingPages {
     /** The promoter council, and the advisory council of one initiative. */
     private static final List<String> BODIES = List.of("/bodies", "/bodies/{council}", "/bodies/{advisers}");
 
-    /** Hardly a name is without it. */
+    /** A search term that almost every name contains. */
     private static final String COMMONEST = "/search?q=de";
 
     private GrowingPages() {}
 
-    /** @param server a database that has grown from the demonstration */
+    /** @param server a database enlarged from the demo data */
     public static List<Page> in(JdbcTemplate server) {
         String one = server.queryForObject(
                 "SELECT id::text FROM initiative WHERE status = 'OPERATING' AND demo ORDER BY reference LIMIT 1",
@@ -108,12 +108,12 @@ public final class GrowingPages {
                         "/audit/system?kind=identity",
                         "/audit/sample?seed=a",
                         "/audit/times",
-                        // of a step that fills its list: all steps together read up to a list of each
+                        // one step that fills its list; without a step, up to a full list is read for each
                         "/audit/times/cases?model=initiative-lifecycle&element=CallActivity_Mobilisation",
                         "/audit/search?kind=document",
                         "/audit/search?words=xylofon",
                         "/audit/search?words=0123456789abcdef",
-                        // waits until all histories are looked through, which the next ones need
+                        // waits until all streams are scanned, which the next pages need
                         "/audit/clues.json?clue=SAME_FIRM",
                         "/audit/clues?clue=SAME_FIRM",
                         "/audit/clues",

@@ -19,7 +19,7 @@ final class Indexes {
 
     private Indexes() {}
 
-    /** Answers the statements that bring them back. */
+    /** Drops the indexes and returns the statements that recreate them. */
     static List<String> drop(Connection database) throws SQLException {
         List<String> drop = new ArrayList<>();
         List<String> create = new ArrayList<>();

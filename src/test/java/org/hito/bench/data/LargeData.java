@@ -31,10 +31,10 @@ public final class LargeData {
     private static final List<String> NAMED = List.of("initiative", "project", "organisation");
     private static final List<String> NAMES = List.of("name", "name_key");
 
-    /** From here on it pays to make indexes anew. */
+    /** Above this many copies, it is faster to drop and rebuild the indexes. */
     private static final int MANY = 50;
 
-    /** Copies of one thing count on from here, so that they are others than those of the whole. */
+    /** Copies of a single record are numbered from here, so that they do not clash with copies of the whole database. */
     private static final int OF_ONE = 1_000_000;
 
     /** Shorter texts have no digest. */
@@ -53,19 +53,19 @@ public final class LargeData {
     }
 
     /**
-     * @param superuser who may put rows in without their rules
-     * @param times how large it is afterwards; 1 changes nothing
-     * @param data folder whose key signs what the trail tells of the copies
+     * @param superuser a connection that may insert rows without triggers and foreign key checks
+     * @param times the resulting size as a multiple; 1 changes nothing
+     * @param data the folder whose key signs the audit entries of the copies
      */
     public static void grow(Connection superuser, int times, Path data) throws SQLException, IOException {
         grow(superuser, times, "", Map.of(), data);
     }
 
     /**
-     * One thing alone, of any database with an engine in it; the trail does not tell of the copies.
+     * Multiplies a single record, in any database that contains an engine. The copies get no audit entries.
      *
-     * @param id of what there is to be as many times
-     * @param columns by table, where that id stands in rows that come along
+     * @param id the id of the record to multiply
+     * @param columns by table, the column that holds this id in the rows to copy with it
      */
     public static void grow(Connection superuser, int times, String id, Map<String, String> columns)
             throws SQLException, IOException {
@@ -108,7 +108,7 @@ public final class LargeData {
         try (Statement statement = database.createStatement()) {
             statement.execute("SET LOCAL session_replication_role = replica");
             if (data != null) {
-                // an application that runs meanwhile takes up words, and asks for this table first
+                // a running application may be indexing entries, and it locks this table first
                 statement.execute("LOCK TABLE audit_word_until");
             }
             List<String> indexes = whole && copies > MANY ? Indexes.drop(database) : List.of();
@@ -153,7 +153,7 @@ public final class LargeData {
         return names;
     }
 
-    /** Of whole cells, and of the parts of those that hold JSON. */
+    /** Adds the digests of whole cells, and of the parts of JSON cells. */
     private static void addDigests(List<Line> lines, Words words) {
         for (Line line : lines) {
             if (line.table().plainName().equals("results_extract")) {
@@ -197,7 +197,7 @@ public final class LargeData {
         }
     }
 
-    /** Rows on their way into a table. */
+    /** Buffers rows and writes them to a table with COPY. */
     static final class Rows implements AutoCloseable {
 
         private final CopyIn target;

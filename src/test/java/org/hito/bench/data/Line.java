@@ -24,7 +24,7 @@ record Line(Table table, String[] cells, Set<String> ids) {
         return new Line(table, cells, ids);
     }
 
-    /** Ids in the primary key. */
+    /** Returns the ids in the primary key. */
     List<String> key() {
         List<String> found = new ArrayList<>();
         table.key().forEach(it -> found.addAll(ids(cells[it])));
@@ -42,7 +42,7 @@ record Line(Table table, String[] cells, Set<String> ids) {
         return found;
     }
 
-    /** What a cell says, without the backslashes of COPY. */
+    /** Returns a cell's value without the backslash escapes of COPY. */
     static String plain(String cell) {
         if (cell.indexOf('\\') < 0) {
             return cell;
@@ -60,7 +60,7 @@ record Line(Table table, String[] cells, Set<String> ids) {
         return plain.toString();
     }
 
-    /** The other way round. */
+    /** Escapes a value for COPY. */
     static String escaped(String text) {
         return text.replace("\\", "\\\\")
                 .replace("\n", "\\n")

@@ -35,15 +35,15 @@ class PagesOfAnySizeIT {
     private static final int FULL = 20;
     private static final int MORE = Depth.of(2, 3);
 
-    /** Three times the data may take an index one level deeper, and a list that was nearly full the rest of its rows. */
+    /** With three times the data, an index may be one level deeper, and a nearly full list may read its remaining rows. */
     private static final double BLOCKS = 1.4;
 
-    /** The menu counts up to a hundred tasks, each of which takes four. */
+    /** The menu counts up to a hundred tasks, and each takes four blocks. */
     private static final int FEW_BLOCKS = 400;
 
     private static final int FEW_STATEMENTS = 4;
 
-    /** A list that was not full yet reads the rest of a page, each row of it with names from several tables. */
+    /** A list that was not yet full reads the rest of a page, and each row needs names from several tables. */
     private static final int BLOCKS_OF_ROW = 20;
 
     private static final int ROWS_OF_PAGE = 100;
@@ -61,8 +61,8 @@ class PagesOfAnySizeIT {
     As as;
 
     /**
-     * @param blocks of 8 kB that were read for it, from memory or not, by statement
-     * @param rows that were answered, by statement
+     * @param blocks the 8 kB blocks read from memory or disk, by statement
+     * @param rows the rows returned, by statement
      */
     private record Asked(long statements, Map<String, Long> blocks, Map<String, Long> rows) {
 
@@ -75,7 +75,7 @@ class PagesOfAnySizeIT {
                     || later.all() > all() * BLOCKS + FEW_BLOCKS + BLOCKS_OF_ROW * moreRows(later);
         }
 
-        /** Of the one list that grew most. */
+        /** Returns the additional rows of the list that grew most. */
         private long moreRows(Asked later) {
             return later.rows.entrySet().stream()
                     .mapToLong(it -> Math.min(it.getValue(), ROWS_OF_PAGE) - rows.getOrDefault(it.getKey(), 0L))
@@ -83,7 +83,7 @@ class PagesOfAnySizeIT {
                     .orElse(0);
         }
 
-        /** In numbers, and the statement that grew most. */
+        /** Describes the growth in numbers, with the statement that grew most. */
         String told(Asked later) {
             String most = later.blocks.entrySet().stream()
                     .max(Comparator.comparingLong(it -> it.getValue() - blocks.getOrDefault(it.getKey(), 0L)))
@@ -101,7 +101,7 @@ class PagesOfAnySizeIT {
         compareOrganisations();
         try (Connection aside = TestPostgres.asSuperuser("/postgres")) {
             JdbcTemplate server = new JdbcTemplate(new SingleConnectionDataSource(aside, true));
-            // each size is made of the demonstration as it was played
+            // each size is built from the original demo data
             leave(server, name);
             server.execute("CREATE DATABASE " + name + "_again TEMPLATE " + name);
             Map<String, Asked> full = asked(url, FULL);
@@ -121,7 +121,7 @@ class PagesOfAnySizeIT {
         }
     }
 
-    /** The page of duplicates does it step by step, and tells how far it is. */
+    /** The duplicates page compares organisations in steps and shows its progress. */
     private void compareOrganisations() throws Exception {
         String told;
         do {
@@ -154,7 +154,7 @@ class PagesOfAnySizeIT {
         Map<String, RequestPostProcessor> visitors = new HashMap<>();
         for (GrowingPages.Page page : GrowingPages.in(server)) {
             RequestPostProcessor visitor = visitors.computeIfAbsent(page.reader(), as::visitor);
-            // the first time texts and models are read that are kept afterwards
+            // the first request loads texts and models, which are then cached
             open(page.path(), visitor);
             server.execute("SELECT pg_stat_statements_reset()");
             open(page.path(), visitor);

@@ -16,7 +16,10 @@ interface Part {
         }
     }
 
-    /** The first half stays, which alone tells ids of one database apart; the second is mixed with the number of the copy. */
+    /**
+     * A copied id. The first half is unchanged and is enough to distinguish the ids of one database. The second half is
+     * mixed with the copy's number.
+     */
     record Id(String first, long second) implements Part {
 
         private static final long MIX = 0x9E3779B97F4A7C15L;
@@ -40,7 +43,7 @@ interface Part {
         }
     }
 
-    /** @param span how many numbers a copy takes */
+    /** @param span how many numbers each copy uses */
     record Number(String before, long number, int digits, long span) implements Part {
         @Override
         public void write(int copy, StringBuilder to) {
@@ -51,7 +54,7 @@ interface Part {
         }
     }
 
-    /** What stands at the end of binary data that must not be there twice. */
+    /** A suffix that makes binary data unique in each copy. */
     record Tail(String before) implements Part {
         @Override
         public void write(int copy, StringBuilder to) {
@@ -59,7 +62,7 @@ interface Part {
         }
     }
 
-    /** SHA-256 of another text, which is another one in each copy too. */
+    /** The SHA-256 of another text, which also differs in each copy. */
     final class Digest implements Part {
 
         private final Words words;
@@ -76,7 +79,7 @@ interface Part {
         @Override
         public void write(int copy, StringBuilder to) {
             if (text == null) {
-                // not before: it may hold digests that are found after this one
+                // resolved lazily, because the text may contain digests that are found after this one
                 text = words.in(source);
             }
             if (last != copy) {

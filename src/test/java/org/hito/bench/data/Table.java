@@ -28,7 +28,7 @@ record Table(String name, List<Column> columns, List<Integer> key, List<List<Int
         }
     }
 
-    /** The table with the columns that are to be written; others are computed by the database. */
+    /** The table name with the columns to write. The database computes the others. */
     String withColumns() {
         return name + " (" + columnNames() + ")";
     }

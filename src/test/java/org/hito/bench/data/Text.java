@@ -6,7 +6,7 @@ import java.util.List;
 /** A text with parts that differ in each copy. */
 record Text(List<Part> parts) {
 
-    /** One text of several. */
+    /** Joins several parts into one text. */
     static Text of(List<Part> parts) {
         List<Part> all = new ArrayList<>();
         StringBuilder fixed = new StringBuilder();
@@ -28,7 +28,10 @@ record Text(List<Part> parts) {
         return !parts.stream().allMatch(Part.Fixed.class::isInstance);
     }
 
-    /** Whether it tells of another thing in each copy; a name alone is also that of what all share. */
+    /**
+     * Whether the text refers to a different record in each copy. A name alone is not enough, because a shared record may
+     * have it too.
+     */
     boolean tellsOfAnother() {
         return !parts.stream().allMatch(it -> it instanceof Part.Fixed || it instanceof Part.Name);
     }

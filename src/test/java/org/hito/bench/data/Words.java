@@ -28,13 +28,13 @@ final class Words {
         find();
     }
 
-    /** Names and numbers. */
+    /** Adds names and numbers to replace. */
     void add(Map<String, Part> more) {
         words.putAll(more);
         find();
     }
 
-    /** Whatever the digest of this text is, wherever it stands, it will be that of the changed one. */
+    /** Registers this text's digest, so that each occurrence is replaced by the digest of the changed text. */
     void addDigestOf(String text) {
         digests.put(Sha256.hex(text), new Part.Digest(this, text));
     }

@@ -30,7 +30,7 @@ public final class EngineRest {
 
     private EngineRest() {}
 
-    /** @param args port, and the address of an empty database or one that it had before */
+    /** @param args the port, and the URL of an empty database or one that it has used before */
     public static void main(String[] args) throws Exception {
         RuntimeContainerDelegate.INSTANCE.get().registerProcessEngine(engine(args[1]));
         Tomcat tomcat = new Tomcat();
@@ -63,7 +63,7 @@ public final class EngineRest {
         configuration.setDataSource(source);
         configuration.setDatabaseSchemaUpdate(ProcessEngineConfiguration.DB_SCHEMA_UPDATE_TRUE);
         configuration.setHistory(ProcessEngineConfiguration.HISTORY_FULL);
-        // as its starter has it
+        // as in the engine's Spring Boot starter
         configuration.setIdGenerator(new StrongUuidGenerator());
         configuration.setJobExecutorActivate(false);
         configuration.setEnforceHistoryTimeToLive(false);

@@ -266,7 +266,7 @@ class ConditionLifeTest {
         assertThat(scene.last(item).item().text()).contains("La ley ya no lo pide");
     }
 
-    /** The director asks, and two of three vote. */
+    /** The director submits a motion, and two of the three members vote. */
     private void asked(Before council, String sent, Vote vote) {
         String path = "/api/conditions/" + only(council).id();
         String voted = JsonPath.read(body(council.director(), post(path + "/ask"), sent), "$.motion");

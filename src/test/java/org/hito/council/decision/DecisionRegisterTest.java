@@ -252,7 +252,7 @@ class DecisionRegisterTest {
         assertThat(told(council.chair(), decision)).isEmpty();
     }
 
-    /** The sentences of notices that lead to the decision. */
+    /** Returns the texts of the notifications that link to the decision. */
     private List<String> told(UUID person, UUID decision) {
         return scene.as(person, () -> inAppNotifications.mine(50)).stream()
                 .filter(it -> ("/decisions/" + decision).equals(it.path()))
@@ -403,7 +403,7 @@ class DecisionRegisterTest {
     void says_that_it_is_counting_where_a_body_has_had_hundreds_of_matters() {
         Before council = decided(3, Vote.APPROVE);
         String path = "/bodies/" + council.body() + "/members";
-        // no history tells of these copies, so nobody else may find them
+        // these copies have no audit entries, so other tests must not see them
         new TransactionTemplate(transactions).executeWithoutResult(status -> {
             status.setRollbackOnly();
             jdbc.sql(
@@ -464,7 +464,7 @@ class DecisionRegisterTest {
                 .toList());
     }
 
-    /** Those of all closed rounds that the reader may open one by one. */
+    /** Returns the closed rounds that the reader may open individually. */
     private List<UUID> opened(UUID reader) {
         List<UUID> closed = jdbc.sql(
                         "SELECT id FROM council_round WHERE status = 'CLOSED' ORDER BY closed_at DESC, id DESC")

@@ -151,7 +151,7 @@ class ChairCandidatesTest {
         assertThat(chairNextMonth()).isEqualTo(council.chair());
     }
 
-    /** The holders of seats 1 and 2 stand, as options 1 and 2. */
+    /** The holders of seats 1 and 2 are the candidates, as options 1 and 2. */
     private void propose(String way) {
         String question =
                 """

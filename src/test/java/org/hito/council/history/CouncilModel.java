@@ -81,7 +81,10 @@ final class CouncilModel {
         seats.stream().filter(it -> it.substituteEndsToday).forEach(it -> it.substitute = null);
     }
 
-    /** Whoever has lost their place leaves the room. The chair presides if present, or else the acting chair, or else the first member. */
+    /**
+     * Anyone who has lost their seat leaves the room. The chair presides if present, or else the acting chair, or else the
+     * first member.
+     */
     void updateRoom() {
         for (Place seat : seats) {
             if (seat.inRoom != null && (seat.holder == null || !seat.belongsTo(seat.inRoom))) {

@@ -342,7 +342,7 @@ class RandomCouncilHistoriesIT {
         clock.advance(Duration.ofMinutes(1));
     }
 
-    /** A former member who returns, or somebody new. */
+    /** A former member who returns, or a new person. */
     private UUID outsider() {
         List<UUID> former = everybody.stream()
                 .filter(it -> model.seatOf(it).isEmpty() && !model.closedAccounts.contains(it))

@@ -45,7 +45,7 @@ class ItemSearchPrefilterTest {
         database.close();
     }
 
-    /** No number stands for many. */
+    /** An empty count means many matches. */
     @ParameterizedTest
     @CsvSource({
         "plan, , ",
@@ -65,7 +65,7 @@ class ItemSearchPrefilterTest {
         assertThat(counted(items.byFullText(typed))).isEqualTo(saying);
     }
 
-    /** The first plan is of tourism, and has energy in its condition alone. */
+    /** The first plan is about tourism, and mentions energy only in its condition. */
     @ParameterizedTest
     @CsvSource({"plan, 2000, 2000", "energía plan, 1000, 1001", "an, 2000, 2000", "'', 2000, 2000"})
     void of_many_those_are_left_that_have_the_longest_word(String typed, int called, int saying) {

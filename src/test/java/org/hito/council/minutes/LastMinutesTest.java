@@ -155,7 +155,7 @@ class LastMinutesTest {
         client.ok(secretary, post(minutes + "/sharing"), "{\"until\":\"" + until + "\"}");
     }
 
-    /** Whoever words the point has read what was said, and leaves it as it is. */
+    /** Edits the agenda item in the minutes, leaving the discussion text as it was, as an editor who has read it would. */
     private void attended(int point) {
         client.ok(
                 secretary,
@@ -193,7 +193,7 @@ class LastMinutesTest {
         return session;
     }
 
-    /** @return path of the round on the minutes */
+    /** @return the path of the round that votes on the minutes */
     private String opened(String session) {
         String now = client.ok(secretary, post(begun(session) + "/items/1/open"), null);
         return "/api/rounds/" + JsonPath.read(now, "$.agenda[0].round");

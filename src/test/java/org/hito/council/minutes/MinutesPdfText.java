@@ -16,7 +16,7 @@ public final class MinutesPdfText {
 
     private MinutesPdfText() {}
 
-    /** Its lines joined, of a paper that everybody can follow. */
+    /** Checks that the PDF is accessible (PDF/UA), and returns its text with the lines joined. */
     public static String text(byte[] pdf) throws IOException {
         PdfUa.mustHold(pdf);
         try (PDDocument document = Loader.loadPDF(pdf)) {
@@ -36,7 +36,7 @@ public final class MinutesPdfText {
         return text.replaceAll("\\s+", " ").strip();
     }
 
-    /** Where lines break says nothing. */
+    /** Removes all whitespace, because line breaks are irrelevant. */
     public static String tight(String text) {
         return text.replaceAll("\\s+", "");
     }

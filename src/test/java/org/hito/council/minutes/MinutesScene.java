@@ -47,7 +47,7 @@ public class MinutesScene {
     static final Instant BEGIN = Instant.parse("2027-03-12T20:00:00Z");
     static final String PASSWORD = "correct horse battery";
 
-    /** Of the fewest rounds: a signature asks for it, and a real one takes a fifth of a second each time. */
+    /** Uses the minimum bcrypt cost. Each signature checks the password, and a real hash takes a fifth of a second. */
     private static final String HASH = new BCryptPasswordEncoder(4).encode(PASSWORD);
 
     private final Community community;
@@ -87,7 +87,7 @@ public class MinutesScene {
         this.commands = commands;
     }
 
-    /** @param members the first one chairs */
+    /** @param members the first is the chair */
     record Council(UUID body, UUID secretary, UUID director, List<UUID> members, List<UUID> seats) {
         UUID chair() {
             return members.get(0);
@@ -121,7 +121,7 @@ public class MinutesScene {
                 .update();
     }
 
-    /** The director of a new initiative puts a milestone before the council. */
+    /** The director of a new initiative submits a milestone to the council. */
     Round ask(Council council, String title) {
         LocalDate planned = LocalDate.of(2030, 1, 31);
         UUID item = community.as(
@@ -170,7 +170,7 @@ public class MinutesScene {
         }
     }
 
-    /** @param present 0 for a point that was not taken up */
+    /** @param present 0 for an agenda item that was not discussed */
     AgendaPoint point(int number, Round round, AgendaStatus status, int present, int needed) {
         return new AgendaPoint(
                 number,
@@ -222,7 +222,7 @@ public class MinutesScene {
         return session;
     }
 
-    /** The fourth is represented, the fifth comes late, the sixth takes part from afar, the last does not come. */
+    /** The fourth member sends a substitute, the fifth is late, the sixth attends remotely, and the last is absent. */
     private SessionSeat seat(Council council, int i) {
         UUID holder = council.members.get(i);
         AttendanceMode mode =
@@ -247,7 +247,7 @@ public class MinutesScene {
                 List.of());
     }
 
-    /** Closes the session, whose minutes are drafted with it. */
+    /** Closes the session, which drafts its minutes. */
     UUID close(Council council, Session session) {
         return community.as(
                 council.secretary,
@@ -264,7 +264,7 @@ public class MinutesScene {
                 .single();
     }
 
-    /** A session without a word to say, closed. */
+    /** Creates and closes a session with an empty agenda. */
     UUID held(Council council) {
         return close(council, session(council, List.of()));
     }

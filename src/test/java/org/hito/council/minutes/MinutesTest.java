@@ -400,7 +400,7 @@ class MinutesTest {
         assertThat(numbers(council)).containsExactly(1);
     }
 
-    /** One approved with conditions, one returned, one without a quorum. */
+    /** Creates minutes with three matters: one approved with conditions, one returned, and one without a quorum. */
     private Minutes told(Council council) {
         Round first = scene.ask(council, "Movilizar la moda");
         scene.recuse(council, 2, first, "Somos proveedores");
@@ -438,7 +438,7 @@ class MinutesTest {
                         new MinutesSignatureRequest(MinutesScene.PASSWORD, STATEMENT, null)));
     }
 
-    /** The first of the annex that is called so. */
+    /** Returns the first part of the annex with this heading. */
     private static MinutesText.Part part(Minutes minutes, String heading) {
         return minutes.spanish().annex().stream()
                 .filter(it -> it.heading().equals(heading))

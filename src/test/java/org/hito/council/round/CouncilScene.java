@@ -65,7 +65,7 @@ public class CouncilScene {
         this.auditLog = auditLog;
     }
 
-    /** @param members the first one chairs */
+    /** @param members the first is the chair */
     public record Before(
             UUID item, UUID body, UUID initiative, UUID director, UUID admin, List<UUID> members, List<UUID> seats) {
         public UUID chair() {
@@ -107,7 +107,7 @@ public class CouncilScene {
         return new Before(item, body, initiative, director, council.admin(), council.members(), council.seats());
     }
 
-    /** The same milestone is put before the same body once more, after it was returned. */
+    /** Resubmits a returned milestone to the same body. */
     public Before again(Before first) {
         UUID item = as(
                 first.director(),
@@ -123,7 +123,7 @@ public class CouncilScene {
                 first.seats());
     }
 
-    /** A milestone of another initiative before the same body. */
+    /** Submits a milestone of another initiative to the same body. */
     public Before beside(Before first) {
         LocalDate planned = LocalDate.of(2030, 1, 31);
         UUID item = as(
@@ -156,7 +156,7 @@ public class CouncilScene {
                 first.seats());
     }
 
-    /** Keeps the initiative's correspondence, and so the sessions of its body. */
+    /** Adds a secretary, who handles the initiative's correspondence and therefore the sessions of its body. */
     public UUID secretary(Before scene) {
         UUID secretary = person("secretary", "SECRETARY");
         return as(
@@ -210,7 +210,7 @@ public class CouncilScene {
         return opened;
     }
 
-    /** The milestone of another phase of the same initiative. */
+    /** Submits the milestone of another phase of the same initiative. */
     public UUID submits(Before council, Phase phase) {
         return as(
                 council.director(),
@@ -218,12 +218,12 @@ public class CouncilScene {
                         () -> ask(council.body(), council.initiative(), council.director(), phase, 1, List.of())));
     }
 
-    /** A strategic item of the body, about no initiative. */
+    /** Opens a strategic matter in the body, unrelated to any initiative. */
     public UUID strategic(Before council, String title) {
         return free(council, ItemKind.STRATEGIC, null, title);
     }
 
-    /** A project of the initiative that its body decides on. */
+    /** Opens a matter in which the body decides on a project of the initiative. */
     public UUID project(Before council, String title) {
         return free(council, ItemKind.PROJECT, council.initiative(), title);
     }
@@ -307,7 +307,7 @@ public class CouncilScene {
                 .list();
     }
 
-    /** Element ids that hold a token now. */
+    /** Returns the ids of the process elements that have a token. */
     public List<String> tokens(Before scene) {
         return processes
                 .node("council-approval", scene.item().toString())
@@ -329,7 +329,7 @@ public class CouncilScene {
                 .single();
     }
 
-    /** Kind of actor and who caused it, of every entry of that event. */
+    /** Returns the kind of acting user and the {@code causedBy} value of every entry with that event. */
     public List<String> signed(Before scene, String event) {
         return jdbc.sql(
                         """

@@ -75,7 +75,7 @@ class RoundPageTest {
         page(403, post(round + "/close").cookie(member).with(csrf()));
     }
 
-    /** What a member asks for stands beside the vote, for whoever reads who votes what. */
+    /** A member's conditions are shown next to the vote, to anyone who may see individual votes. */
     @Test
     void the_conditions_that_a_member_asks_for_stand_with_the_vote() throws Exception {
         Before council = scene.council(5);

@@ -192,7 +192,7 @@ class RoundRaceTest {
                 .id();
     }
 
-    /** Lets all begin together; what the losers were told. */
+    /** Starts all writers at once and returns the exceptions of those that lost. */
     private static List<Throwable> race(List<Runnable> writers) {
         ExecutorService pool = Executors.newFixedThreadPool(writers.size());
         try {

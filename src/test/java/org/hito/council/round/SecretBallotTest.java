@@ -340,7 +340,7 @@ class SecretBallotTest {
         assertThat(jdbc.sql(count).query(Long.class).single()).isLessThanOrEqualTo(before);
     }
 
-    /** The milestone is the only point of a session, voted on in secret by whoever is there. */
+    /** Opens a session whose only agenda item is the milestone, with a secret vote among those present. */
     private String opened(Before council, UUID secretary, int seats) {
         String session = client.convened(secretary, client.filled(secretary, council.body()));
         String arranged = client.ok(secretary, post(session + "/agenda"), inSecret());

@@ -37,7 +37,7 @@ class ChoiceOracleTest {
         assertThat(compared).isGreaterThan(10_000);
     }
 
-    /** The first ballot is that of the chair; the order of the others tells nothing. */
+    /** The first ballot is the chair's. The order of the others is irrelevant. */
     private void cast(
             int left, List<Set<Integer>> ballots, int from, List<Set<Integer>> cast, int options, int places) {
         if (left == 0) {
@@ -116,7 +116,7 @@ class ChoiceOracleTest {
                 };
     }
 
-    /** Every way of marking up to as many options as there are places, the blank one included. */
+    /** Returns every ballot that marks at most as many options as there are places, including the blank one. */
     private static List<Set<Integer>> ballots(int options, int places) {
         return IntStream.range(0, 1 << options)
                 .filter(it -> Integer.bitCount(it) <= places)

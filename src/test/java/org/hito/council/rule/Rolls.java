@@ -14,7 +14,10 @@ public final class Rolls {
 
     private Rolls() {}
 
-    /** Every body of so many seats, chair included, whose seats each did one of these; without a chair too. */
+    /**
+     * Checks every body with this many seats, including the chair, in which each seat took one of these actions. Also covers
+     * bodies without a chair.
+     */
     public static void every(int seats, Act[] acts, Consumer<Body> check) {
         if (seats == 0) {
             check.accept(new Body(Act.VACANT, new int[Act.values().length]));
@@ -40,7 +43,7 @@ public final class Rolls {
         counts[act] = 0;
     }
 
-    /** A body that leans to one ballot, with few ballots missing, so that ties and edges are common. */
+    /** Returns a random body that favours one vote and has few ballots missing, so that ties and edge cases are common. */
     public static Body some(Random random, int seats, int mostUncast) {
         Act[] acts = Act.values();
         Act leaning = acts[2 + random.nextInt(5)];

@@ -7,19 +7,19 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Voting rules once more, written from their text alone and by trying every way of filling the ballots that are missing.
- * Slow on purpose: it knows no shortcut that it could share with the policy, and none of its types.
+ * A second implementation of the voting rules, written from their text alone, that tries every way of casting the missing
+ * ballots. It is slow on purpose: it shares no shortcuts and no types with the policy.
  *
  * <ul>
- *   <li>S are filled seats that are not recused, C their ballots, V the ballots that are no abstention, P the seats that
- *       attend or have voted.
- *   <li>Quorum: C, or P where the rule says presence, is more than a share of S, or at least a share or a count. A written vote by
- *       all takes C = S instead. A second call may have a quorum of its own.
- *   <li>The first that holds: approvals carry; approvals and conditional approvals together carry; rejections carry.
- *       Otherwise returned. Votes carry if they are more than a share of the base (S, P or V), or at least a share or a count; with
- *       the tie-break, also if they are exactly the share and the ballot of the chair is one of them. An approval of
- *       either kind also takes the minimum of votes for it and no more rejections than the maximum.
- *   <li>Settled: there is a quorum, and every way of filling the uncast ballots gives the same outcome.
+ * <li>S are the filled seats that are not recused, C their ballots, V the ballots that are not abstentions, and P the seats
+ * that attend or have voted.
+ * <li>Quorum: C, or P if the rule counts presence, is more than a share of S, or at least a share or a count. A written vote
+ * by all requires C = S instead. A second call may have its own quorum.
+ * <li>The outcome is the first that applies: approvals carry; approvals and conditional approvals together carry; rejections
+ * carry. Otherwise the matter is returned. Votes carry if they are more than a share of the base (S, P or V), or at least a
+ * share or a count. With the tie-break, they also carry if they are exactly the share and include the chair's ballot. An
+ * approval of either kind also needs the minimum number of votes in favour, and no more rejections than the maximum.
+ * <li>Settled: there is a quorum, and every way of casting the missing ballots gives the same outcome.
  * </ul>
  */
 public final class RuleOracle {
@@ -48,7 +48,7 @@ public final class RuleOracle {
 
     public static final Act[] BALLOTS = {Act.APPROVE, Act.APPROVE_WITH_CONDITIONS, Act.RETURN, Act.REJECT, Act.ABSTAIN};
 
-    /** A body at one moment: the act of the chair, and how many of the others did what. */
+    /** A body at one moment: the chair's action, and how many other seats took each action. */
     public record Body(Act chair, int[] others) {
 
         int of(Act act) {
@@ -75,7 +75,10 @@ public final class RuleOracle {
         }
     }
 
-    /** More than part/whole, or at least so much of what is more than nothing; at least part where whole is 0. */
+    /**
+     * A threshold: more than part/whole or, if {@code enough}, at least that share and more than zero. If whole is 0, a
+     * count of at least part.
+     */
     public record Amount(int part, int whole, boolean enough) {
 
         public Amount(int part, int whole) {
@@ -98,7 +101,7 @@ public final class RuleOracle {
         }
     }
 
-    /** @param maximumRejections negative for none; base is S, P or V */
+    /** @param maximumRejections negative for no limit; {@code base} is S, P or V */
     public record Text(
             Amount quorum,
             boolean byPresence,
@@ -114,7 +117,7 @@ public final class RuleOracle {
 
     private final Text rule;
 
-    /** What was reached, by what a filling keeps of a body. */
+    /** Caches the reachable results, keyed by the ballots cast and the number missing. */
     private final Map<Long, Set<Result>> reached = new HashMap<>();
 
     public RuleOracle(Text rule) {
@@ -172,7 +175,7 @@ public final class RuleOracle {
                 || (rule.tieBreak && chairAmongThem && rule.threshold.exactly(votes, base));
     }
 
-    /** Every result that some way of filling the missing ballots leads to. */
+    /** Returns every result that some way of casting the missing ballots leads to. */
     public Set<Result> reachable(Body body) {
         return reached.computeIfAbsent(kept(body), key -> {
             Set<Result> results = EnumSet.noneOf(Result.class);
@@ -182,8 +185,9 @@ public final class RuleOracle {
     }
 
     /**
-     * The ballots that were cast and how many are missing, the chair's apart: from which seats they are missing is filled alike.
-     * Spread over all bits, by a number that is odd and so makes no two alike, or a map would find most of them in one place.
+     * The cache key: the ballots cast and the number missing, with the chair's encoded separately. It does not matter which
+     * other seats are missing. Multiplying by an odd number keeps the keys distinct and spreads them over all bits;
+     * otherwise most would share one hash bucket.
      */
     private static long kept(Body body) {
         boolean chairMissing = body.chair == Act.ABSENT || body.chair == Act.ATTENDING;
@@ -230,8 +234,8 @@ public final class RuleOracle {
     }
 
     /**
-     * The fewest further ballots of one kind that, from whichever seats they come, settle the body for that result; -1 if
-     * no number of them does.
+     * Returns the fewest further ballots of one kind that settle the vote with that result, whichever seats cast them; -1 if
+     * no number does.
      */
     public int needed(Body body, Act ballot, Result wanted) {
         for (int k = 0; k <= body.uncast(); k++) {

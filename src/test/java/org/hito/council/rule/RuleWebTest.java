@@ -354,7 +354,7 @@ class RuleWebTest {
                 .formatted(council.body(), council.seats().get(1));
         String named = "{\"person\":\"suplente-%s\"}".formatted(person);
         json(403, as(council.chair(), put(path), named));
-        // the list of people calls them by their id
+        // the list of people identifies them by id
         String body = json(200, as(council.admin(), put(path), "{\"person\":\"" + person + "\"}"));
         assertThat(JsonPath.<String>read(body, "$.seats[1].substitute.person")).isEqualTo("suplente-" + person);
         json(200, as(council.chair(), post(path(council) + "/close"), "{}"));

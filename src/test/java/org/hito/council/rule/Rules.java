@@ -25,14 +25,14 @@ public final class Rules {
                 null, false);
     }
 
-    /** The chair may convene with less notice. */
+    /** The chair may convene a session with a shorter notice period. */
     public static CouncilRule shortNotice() {
         return CouncilRule.of(
                 null, null, null, null, null, null, null, null, null, null, null, null, null, null, true, null, null,
                 null, false);
     }
 
-    /** So many whole working days between convening a session and holding it. */
+    /** Requires this many full working days between convening a session and holding it. */
     public static CouncilRule notice(int days) {
         return CouncilRule.of(
                 null, null, null, null, null, null, null, null, null, null, null, null, null, days, null, null, null,
@@ -53,7 +53,7 @@ public final class Rules {
                 true, false);
     }
 
-    /** The same, where substitutes vote too. */
+    /** Votes may be secret, and substitutes may vote too. */
     public static CouncilRule secretWithSubstitutes() {
         return CouncilRule.of(
                 null, null, null, null, null, null, null, null, null, true, true, null, null, null, null, null, true,

@@ -39,10 +39,10 @@ class TallyOracleTest {
     private final TallyPolicy policy = new TallyPolicy();
     private @Nullable Asked asked;
 
-    /** One oracle for all bodies of a rule, which remembers what it has tried. */
+    /** One oracle for all bodies under a rule, so that its cache is reused. */
     private record Asked(Text text, RuleOracle oracle, CouncilRule rule) {}
 
-    /** Every kind of every setting, and the packs that come with the product. */
+    /** Rules that cover every variant of every setting, and the rule packs that ship with Hito. */
     static Stream<Text> kinds() {
         return Stream.of(
                 new Text(HALF, false, false, HALF, 'V', 0, -1, false),
@@ -74,7 +74,7 @@ class TallyOracleTest {
     void every_small_body_counts_as_the_rule_says(Text text) {
         for (int seats = 0; seats <= Depth.of(6, 9); seats++) {
             Rolls.every(seats, WRITTEN, body -> compare(text, body));
-            // where nobody attends without voting it is the body of a written vote once more
+            // if nobody attends without voting, the case repeats one of the written votes
             Rolls.every(seats, IN_SESSION, body -> {
                 if (body.of(Act.ATTENDING) > 0) {
                     compare(text, body);
@@ -107,7 +107,7 @@ class TallyOracleTest {
         }
     }
 
-    /** Votes are given back to seats in another order than they came from them, and no ballot is that of the chair. */
+    /** Secret votes are assigned to seats in a different order than they were cast, and no ballot counts as the chair's. */
     @ParameterizedTest
     @MethodSource("kinds")
     void a_secret_vote_counts_as_an_open_one_in_which_nobody_breaks_a_tie(Text text) {
@@ -138,7 +138,7 @@ class TallyOracleTest {
         });
     }
 
-    /** The rule's own quorum could never be met: the second call knows only that of the second call. */
+    /** The rule's normal quorum is unreachable here, so the second call must use only its own quorum. */
     @ParameterizedTest
     @MethodSource("kinds")
     void a_second_call_counts_as_a_first_one_whose_quorum_is_its_own(Text text) {
@@ -228,7 +228,7 @@ class TallyOracleTest {
         }
     }
 
-    /** Ballots arrive one by one until the round is settled; what it resolves then, or with the last one. */
+    /** Casts the ballots one by one, and returns the outcome when the round is settled or the last ballot is in. */
     private Outcome closedIn(List<Integer> arrival, CouncilRule rule, List<SeatVoteState> last) {
         List<SeatVoteState> now = new ArrayList<>();
         for (SeatVoteState seat : last) {
@@ -277,7 +277,7 @@ class TallyOracleTest {
         return asked;
     }
 
-    /** A vote by all is a written one; everything else is asked as in a session, where presence is told from voting. */
+    /** A vote by all is a written vote. All others are counted as in a session, where presence is distinct from voting. */
     private static VoteCall call(Text text) {
         return new VoteCall(!text.byAll(), false);
     }

@@ -22,7 +22,7 @@ class ConveningTextTest {
         assertThat(words.notice().contains("correo")).isEqualTo(leaves);
         assertThat(words.notice(words.notice(), Locale.ENGLISH))
                 .startsWith(leaves ? "By email" : "By notification in Hito");
-        // a session keeps what it was convened by, also when mail begins to leave or ends
+        // a session keeps the channel by which it was convened, even if mail is later turned on or off
         assertThat(words(!leaves).notice(words.notice(), Locale.ENGLISH))
                 .startsWith(leaves ? "By email" : "By notification in Hito");
     }

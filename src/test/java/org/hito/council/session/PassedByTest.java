@@ -106,7 +106,7 @@ class PassedByTest {
         assertThat(page(council.chair(), "/")).contains("El plazo para retomarlo terminó el");
     }
 
-    /** A session with the matter on its agenda begins and ends without taking it up. */
+    /** Holds a session that has the matter on its agenda but ends without discussing it. */
     private void passedBy(Before council, UUID secretary) {
         String session = client.convened(secretary, council.body());
         client.ok(secretary, post(session + "/attendance"), client.attendance(5, "0", "1", "2", "3", "4"));

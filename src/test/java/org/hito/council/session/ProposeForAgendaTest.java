@@ -142,7 +142,7 @@ class ProposeForAgendaTest {
         assertThat(scene.trail(council)).contains("council.proposal-withdrawn");
     }
 
-    /** A session for something else. */
+    /** Returns the form data for a session with a different agenda. */
     private ObjectNode withoutIt(UUID secretary, Before council) {
         ObjectNode data = client.filled(secretary, council.body());
         data.remove("items");

@@ -33,7 +33,7 @@ public class SessionClient {
         this.json = json;
     }
 
-    /** Convened with everything that waits, on the first possible day; answers with its path. */
+    /** Convenes a session with all waiting matters on the earliest possible day, and returns its path. */
     public String convened(UUID by, UUID body) {
         return convened(by, filled(by, body));
     }
@@ -47,7 +47,7 @@ public class SessionClient {
         return "/api/sessions/" + JsonPath.<String>read(made, "$.id");
     }
 
-    /** The form as it is handed out, with what it leaves open. */
+    /** Returns the form's initial data, with the empty fields filled in. */
     public ObjectNode filled(UUID by, UUID body) {
         String form = ok(by, get("/api/forms/convene-session?body=" + body), null);
         ObjectNode data = (ObjectNode) json.readTree(form).path("data");
@@ -63,7 +63,7 @@ public class SessionClient {
         return UUID.fromString(session.substring(session.lastIndexOf('/') + 1));
     }
 
-    /** What the person finds in the inbox. */
+    /** Returns the person's task list. */
     public List<String> tasks(UUID person) {
         return JsonPath.read(ok(person, get("/api/tasks"), null), "$.items[*].definition");
     }
@@ -75,7 +75,7 @@ public class SessionClient {
                 .list();
     }
 
-    /** Only these seats are there. */
+    /** Returns attendance data in which only these seats are present. */
     public String attendance(int seats, String... present) {
         StringBuilder rows = new StringBuilder();
         for (int i = 0; i < seats; i++) {
@@ -104,7 +104,7 @@ public class SessionClient {
         return tokens.make(person).token();
     }
 
-    /** With a token made before. */
+    /** Sends the request with an existing token. */
     public String read(String token, MockHttpServletRequestBuilder request) {
         return Answer.of(mvc, 200, request.header("Authorization", "Bearer " + token));
     }

@@ -349,7 +349,7 @@ class SessionEdgeTest {
         return numbers.stream().sorted().toList();
     }
 
-    /** The milestone and a strategic item, with everybody there. */
+    /** Begins a session on the milestone and a strategic matter, with all members present. */
     private String begun(Before council, UUID secretary, String other) {
         ObjectNode data = client.filled(secretary, council.body());
         data.putArray("others").addObject().put("title", other).put("text", "Se pide decidirlo");

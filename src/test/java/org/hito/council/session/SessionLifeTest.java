@@ -180,7 +180,7 @@ class SessionLifeTest {
                 .formatted(text);
     }
 
-    /** P in person, R at a distance, S by substitute, A absent. */
+    /** P in person, R remote, S by substitute, A absent. */
     private static String attendance(String... seats) {
         List<String> rows = Arrays.stream(seats)
                 .map(it -> switch (it) {

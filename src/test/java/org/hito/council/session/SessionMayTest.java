@@ -43,7 +43,7 @@ class SessionMayTest {
             "{}",
             "objections",
             GROUNDS);
-    /** Where the name in {@code may} is not the end of the path. */
+    /** The actions whose name in {@code may} differs from the last path segment. */
     private static final Map<String, String> NAMES =
             Map.of("items", "add", "remarks", "remark", "show-of-hands", "hands", "objections", "object");
 

@@ -241,7 +241,7 @@ class SessionOutcomeTest {
                 .toList();
     }
 
-    /** The milestone is open at the table, with these members there. */
+    /** Opens the vote on the milestone in a session, with these members present. */
     private String voting(Before council, UUID secretary, String... present) {
         String session = client.convened(secretary, council.body());
         clock.moveTo(client.planned(session, secretary).plus(Duration.ofMinutes(2)));

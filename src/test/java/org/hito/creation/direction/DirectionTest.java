@@ -226,7 +226,7 @@ class DirectionTest {
         assertThat(creation.initiative(stage).standIn()).as("only asked").isNull();
     }
 
-    /** The page that answers the director. */
+    /** Submits the form as the director and returns the resulting page. */
     private String typed(String username, LocalDate last, String grounds) throws Exception {
         return mvc.perform(post("/initiatives/" + stage.initiative() + "/direction/new")
                         .param("kind", "STAND_IN")

@@ -259,7 +259,7 @@ class CorrectionTest {
         assertThat(promised(committed)).containsExactly(5_000_000);
     }
 
-    /** Does the step with these among the actors. */
+    /** Completes the step, adding these names to the participants. */
     private void identify(String... names) {
         scene.workUntil(stage, "identify-actors");
         scene.work(stage, data -> {
@@ -338,7 +338,7 @@ class CorrectionTest {
         return send(status, post(path(form)), data);
     }
 
-    /** The answers as the interface hands them out, without those that are only shown. */
+    /** Returns the answers as the REST API provides them, without the read-only ones. */
     private ObjectNode standing(String form) {
         String handed = by(200, stage.director(), get(path(form)), null);
         ObjectNode data = (ObjectNode) json.readTree(handed).path("data");

@@ -261,7 +261,7 @@ class AdvisoryOpinionTest {
         assertThat(bodies.seats(council.body()).get(0).post()).isEqualTo(FirmPost.PRESIDENT);
     }
 
-    /** The plan is worked out and lies before the advisers; the director has nothing to do. */
+    /** Completes the plan and submits it to the advisers, which leaves the director without tasks. */
     private OpinionRequest planned(Stage stage) {
         structuring(stage);
         scene.workUntil(stage, "plan-actions");

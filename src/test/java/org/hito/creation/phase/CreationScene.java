@@ -40,7 +40,7 @@ import tools.jackson.databind.node.ObjectNode;
 @TestComponent
 public class CreationScene {
 
-    /** One initiative on the stage. */
+    /** One initiative under test. */
     public record Stage(UUID director, UUID initiative, SchemaClient client) {}
 
     private static final byte[] PDF = "%PDF-1.4\n1 0 obj<</Type/Catalog>>endobj\ntrailer<</Root 1 0 R>>\n%%EOF\n"
@@ -122,7 +122,7 @@ public class CreationScene {
         return now;
     }
 
-    /** A file that no form names yet. */
+    /** Uploads a file that no form refers to yet. */
     public String upload(Stage stage) {
         return upload(stage.director(), stage.initiative());
     }
@@ -133,13 +133,16 @@ public class CreationScene {
                 () -> upload.execute(initiative, "evidencia.pdf", PDF).id().toString());
     }
 
-    /** Has the initiatives go before a council that is there already. */
+    /** Makes the initiatives use an existing council. */
     public CreationScene before(UUID promoters) {
         council = promoters;
         return this;
     }
 
-    /** One council for all, whatever others there are: an initiative would go before the first by name. */
+    /**
+     * Uses one council for all initiatives, regardless of other councils. By default an initiative would use the first by
+     * name.
+     */
     private synchronized UUID council() {
         if (council == null) {
             council = community
@@ -149,12 +152,12 @@ public class CreationScene {
         return council;
     }
 
-    /** A member of the council that advises the initiative from now on. */
+    /** Creates an advisory council for the initiative and returns its only member. */
     public UUID adviser(Stage stage) {
         return advisers(stage, 1).get(0);
     }
 
-    /** The members of the council that advises the initiative from now on, each of another firm. */
+    /** Creates an advisory council for the initiative and returns its members, each from a different firm. */
     public List<UUID> advisers(Stage stage, int count) {
         return community.advisers(stage.initiative(), count).members();
     }
@@ -163,7 +166,7 @@ public class CreationScene {
         return initiatives.get(stage.initiative());
     }
 
-    /** What waits for the director, by the kebab names of the steps. */
+    /** Returns the director's open steps, by their kebab-case names. */
     public List<String> waiting(Stage stage) {
         return open(stage).stream().map(MyTasks.TaskView::definition).toList();
     }
@@ -173,7 +176,7 @@ public class CreationScene {
                 .items());
     }
 
-    /** The director does the step that waits, as a client that knows the schema only; returns its name. */
+    /** The director completes the open step, using a client that knows only the schema. Returns the step's name. */
     public String work(Stage stage) {
         return work(stage, data -> {});
     }
@@ -182,12 +185,12 @@ public class CreationScene {
         return work(stage, open(stage).get(0), change);
     }
 
-    /** The director does that step of those that wait. */
+    /** The director completes the named open step. */
     public void workOn(Stage stage, String step) {
         workOn(stage, step, data -> {});
     }
 
-    /** @param change to what a client that knows the schema only would answer */
+    /** @param change modifies the answers of the client that knows only the schema */
     public void workOn(Stage stage, String step, Consumer<ObjectNode> change) {
         MyTasks.TaskView task = open(stage).stream()
                 .filter(it -> it.definition().equals(step))
@@ -207,7 +210,7 @@ public class CreationScene {
         return task.definition();
     }
 
-    /** The director does everything up to a step, which is left to do. */
+    /** The director completes all steps before the given one, which stays open. */
     public void workUntil(Stage stage, String step) {
         for (int i = 0; i < 60 && !waiting(stage).contains(step); i++) {
             assertThat(waiting(stage)).isNotEmpty();
@@ -216,7 +219,7 @@ public class CreationScene {
         assertThat(waiting(stage)).contains(step);
     }
 
-    /** The director does everything that waits. */
+    /** The director completes steps until none is open. */
     public void workUntilNothingWaits(Stage stage) {
         for (int i = 0; i < 60 && !waiting(stage).isEmpty(); i++) {
             work(stage);
@@ -231,7 +234,7 @@ public class CreationScene {
                 .get(0));
     }
 
-    /** All members say the same until the round is settled. */
+    /** Members cast the same vote until the round is settled. */
     public void council(Stage stage, Vote vote) {
         Round round = openRound(stage);
         UUID body = round.item().body();
@@ -260,7 +263,7 @@ public class CreationScene {
                 .orElseThrow();
     }
 
-    /** Who has that part in the initiative. */
+    /** Returns the person with that role in the initiative. */
     public UUID member(Stage stage, String role) {
         return jdbc.sql("SELECT person FROM initiative_member WHERE initiative = ? AND role = ?")
                 .params(stage.initiative(), role)

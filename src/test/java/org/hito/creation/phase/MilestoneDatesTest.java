@@ -169,7 +169,7 @@ class MilestoneDatesTest {
         assertThat(approved(stage, M1.plusDays(20))).contains("después de lo previsto");
     }
 
-    /** The page, once the council has approved the first milestone on that day. */
+    /** Marks the first milestone as approved on that day, and returns the page. */
     private String approved(Stage stage, LocalDate day) {
         jdbc.sql(
                         "UPDATE initiative_milestone SET status = 'APPROVED', decided = ? WHERE initiative = ? AND position = 0")
@@ -222,7 +222,7 @@ class MilestoneDatesTest {
         assertThat(days(stage)).isSorted().doesNotContainAnyElementsOf(PLAN);
     }
 
-    /** The same, and director and chair were told that the first milestone is late. */
+    /** Creates a planned initiative whose director and chair have been notified that the first milestone is late. */
     private Stage delayed() {
         Stage stage = planned();
         scene.as(

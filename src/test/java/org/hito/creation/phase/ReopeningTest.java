@@ -179,7 +179,7 @@ class ReopeningTest {
         }));
     }
 
-    /** Running processes about conditions of the initiative and about what they reopened. */
+    /** Counts the running processes for the initiative's conditions and for what they reopened. */
     private long processes(Stage stage) {
         return jdbc
                 .sql(

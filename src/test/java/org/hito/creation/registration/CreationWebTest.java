@@ -134,7 +134,7 @@ class CreationWebTest {
         api(201, stage.director(), post("/api/initiatives"), planned(stage.director(), today));
     }
 
-    /** A registration whose first milestone has this day. */
+    /** Returns a registration whose first milestone is planned for this day. */
     private String planned(UUID director, String day) {
         ObjectNode data = registration(director, "Para ese día").put("plannedM1", day);
         return json.createObjectNode().set("data", data).toString();

@@ -298,7 +298,7 @@ class AdviserFirmsTest {
                 () -> merge.execute(organisation(survivor), organisation(merged), Set.of(), null, "Es la misma."));
     }
 
-    /** As the register of the community and the initiative call it from now on. */
+    /** Renames the organisation in both the community's register and the initiative. */
     private void rename(Stage stage, String before, String after) {
         UUID id = organisation(before);
         send(

@@ -272,7 +272,7 @@ class SimulateDepartureTest {
         return new LostSum("COP", BigDecimal.valueOf(expected), BigDecimal.valueOf(lost));
     }
 
-    /** Of every table how many rows it has and what they hold. */
+    /** Returns each table's row count and a digest of its content. */
     private Map<String, String> rows() {
         Map<String, String> rows = new LinkedHashMap<>();
         jdbc.sql("SELECT quote_ident(tablename) FROM pg_tables WHERE schemaname = current_schema() ORDER BY 1")

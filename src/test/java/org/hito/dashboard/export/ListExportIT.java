@@ -90,7 +90,7 @@ class ListExportIT {
                 .noneMatch(it -> it.getText().matches("export\\..*|\\w+\\.[A-Z_]{3,}|\\w+\\[\\w+=.*"));
     }
 
-    /** A wrong SQL expression or a value that cannot be compared fails only when somebody sorts or filters by it. */
+    /** A wrong SQL expression or a value that cannot be compared fails only when a user sorts or filters by it. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -205,7 +205,7 @@ class ListExportIT {
         return ListWorkbookTest.rows(response.getContentAsByteArray());
     }
 
-    /** A table name in braces stands for a record of the operating initiative. */
+    /** A table name in braces is replaced by the id of a record of the operating initiative. */
     private MockHttpServletResponse open(String user, String path) throws Exception {
         String url = Pattern.compile("\\{(\\w+)}")
                 .matcher(path)

@@ -15,7 +15,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 @HitoTest
 class NameSearchTest {
 
-    /** More than are shown. */
+    /** More results than the search shows. */
     private static final int MANY = 21;
 
     @Autowired

@@ -139,7 +139,7 @@ class CommitmentsTest {
         String path = "/api/commitments/" + id + "/result";
         send(200, stage, post(path), told("\"kept\":\"NO\",\"words\":\"Cerró\""));
         send(200, stage, post(path), told("\"kept\":\"YES\",\"hours\":30"));
-        // saved once more, it corrects nothing
+        // saving the same values again is not a correction
         send(200, stage, post(path), told("\"kept\":\"YES\",\"hours\":30.0"));
 
         UUID auditor = scene.person("auditor", "AUDITOR");
@@ -167,7 +167,7 @@ class CommitmentsTest {
                 .doesNotContain("En el historial figura");
     }
 
-    /** One organisation for each kind, until in a month. */
+    /** Adds a commitment of each kind, each by its own organisation and due in a month. */
     private void commit(Stage stage, CommitmentKind... kinds) {
         LocalDate until =
                 LocalDate.ofInstant(clock.instant(), java.time.ZoneOffset.UTC).plusDays(30);

@@ -261,7 +261,7 @@ class ChangedFirmEventsTest extends AuditedCommandsCheck {
         assertThat(scene.waiting(stage)).contains("tell-sales");
     }
 
-    /** What the engine does by itself once the day has come. */
+    /** Runs the due jobs, as the engine would once the day has come. */
     private void passDay(String encounter) {
         management
                 .createJobQuery()
@@ -301,7 +301,7 @@ class ChangedFirmEventsTest extends AuditedCommandsCheck {
                 .formatted(day);
     }
 
-    /** Of an encounter, as the director sees it. */
+    /** Returns a firm event's page as the director sees it. */
     private String page(String path) {
         return Answer.of(
                 mvc,

@@ -216,7 +216,7 @@ class OwnFirmTest {
                 .doesNotContain("/networks/", "/commitments");
     }
 
-    /** More often than there are connections to the database: whatever is read gives its own back. */
+    /** Makes more requests than there are database connections, to check that each read releases its connection. */
     @Test
     void it_can_look_as_often_as_it_likes() {
         UUID rosa = invited();

@@ -36,7 +36,7 @@ class ReminderPolicyTest {
                 .isEmpty();
     }
 
-    /** Days from the last one to pay, of the 10 before it and the 20 after it. */
+    /** Returns the days on which a reminder is due, relative to the payment deadline, from 10 days before to 20 after. */
     private static List<Integer> days(
             ReminderPolicy policy, LocalDate known, @Nullable Integer promised, @Nullable Integer heard) {
         return IntStream.rangeClosed(-10, 20)

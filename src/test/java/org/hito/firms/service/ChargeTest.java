@@ -180,7 +180,7 @@ class ChargeTest {
         assertThat(send(422, post(path + "/correction"), corrected("1000"))).contains("ya pagó 1.500.000 COP");
     }
 
-    /** Whoever directs would look as if they had tried what they may not. */
+    /** Otherwise the director would appear to have attempted something forbidden. */
     @Test
     void slipsAreNoRefusalsOnRecord() {
         String charge = delivered("CHARGED", "");
@@ -198,7 +198,7 @@ class ChargeTest {
         assertThat(JsonPath.<List<String>>read(kept, "$.items[*].summary")).isEmpty();
     }
 
-    /** A receipt that came with a refused amount stays, and would look as if it belonged to nothing. */
+    /** A receipt uploaded with a rejected amount stays stored, and would otherwise appear to belong to nothing. */
     @Test
     void theHistorySaysForWhatAFileWasAttached() throws Exception {
         String charge = delivered("CHARGED", "");

@@ -186,7 +186,7 @@ class ServiceDeliveryTest {
         assertThat(again(asked, Vote.REJECT)).isEqualTo("GRANTED");
     }
 
-    /** What becomes of an exception when the council votes again. */
+    /** Has the council vote again on an exception, and returns its status. */
     private String again(String asked, Vote vote) {
         String path = "/api/service-overrides/" + id(asked);
         String decided = text(send(200, first, get(path), null), "$.round");

@@ -100,7 +100,7 @@ class ServicePagesTest {
         page(409, post("/services/" + id + "/retire").param("grounds", "Otra vez"), director);
     }
 
-    /** The field of the firm. */
+    /** Returns the HTML of the firm field. */
     private static String firms(String page) {
         String field = page.substring(page.indexOf("name=\"firm\""));
         return field.substring(0, field.indexOf("</select>"));

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Classes of economic activity are found by what people call them. */
+/** Economic activity classes can be found by their everyday names. */
 class ActivityClassesTest {
 
     private static List<String> found(String typed) {

@@ -253,7 +253,7 @@ class CommunityWebIT {
                 .with(as.person(admin)));
     }
 
-    /** A disc without a ground of its own. */
+    /** Returns an image of a disc on a transparent background. */
     private static MockMultipartFile picture(Color colour) throws IOException {
         BufferedImage picture = new BufferedImage(900, 300, BufferedImage.TYPE_INT_ARGB);
         Graphics2D pen = picture.createGraphics();

@@ -103,7 +103,7 @@ class KeycloakIT {
         assertThat(auditLogOf(laura))
                 .containsSubsequence("identity.person-came", "identity.role-given-by-rule", "identity.signed-in-by");
 
-        // she has no password, and so no other way in
+        // she has no password, and so no other way to sign in
         assertThat(browser.open("/me/accounts")
                         .send("/leave", Map.of("_confirmed", "true"))
                         .status())
@@ -119,7 +119,7 @@ class KeycloakIT {
 
         assertThat(people.findByUsername("laura").orElseThrow().roles()).isEmpty();
         assertThat(auditLogOf(laura)).contains("identity.role-taken-by-rule");
-        // whoever loses a role is signed out everywhere
+        // a user who loses a role is signed out everywhere
         assertThat(browser.open("/me").path()).isEqualTo("/sign-in");
     }
 
@@ -139,7 +139,7 @@ class KeycloakIT {
         administrator.open("/sign-in").send("/sign-in", Map.of("username", "keycloak-admin", "password", password));
         assertThat(administrator.open("/newcomers").text()).contains("Pedro Zapata");
 
-        // an auditor does nothing else
+        // the auditor role cannot be combined with another
         administrator.send("/let-in", Map.of("roles", "AUDITOR,DIRECTOR"));
         assertThat(administrator.status()).isEqualTo(422);
         assertThat(administrator.text()).contains("La auditoría no se combina");

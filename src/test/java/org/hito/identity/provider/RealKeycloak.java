@@ -28,10 +28,10 @@ final class RealKeycloak implements AutoCloseable {
     private static final Path REALM = Path.of("src/test/resources/keycloak/camara-realm.json");
     private static final Path DATA = HOME.resolve("data");
 
-    /** A copy of the realm that the data are of; written once they are whole. */
+    /** A copy of the realm file from which the data were imported. It is written once the import is complete. */
     private static final Path WHOLE = DATA.resolve("whole.json");
 
-    /** Of a machine that does much else. */
+    /** Long enough for a busy machine. */
     private static final long PATIENCE = TimeUnit.MINUTES.toNanos(8);
 
     private final int port;
@@ -43,7 +43,7 @@ final class RealKeycloak implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
     }
 
-    /** Comes back at once; {@link #awaitAnswer} waits until it can be asked. */
+    /** Returns immediately. {@link #awaitAnswer} waits until the server responds. */
     static RealKeycloak start() throws IOException {
         if (!Files.exists(WHOLE) || Files.mismatch(WHOLE, REALM) >= 0) {
             FileSystemUtils.deleteRecursively(DATA);
@@ -77,7 +77,7 @@ final class RealKeycloak implements AutoCloseable {
                     return;
                 }
             } catch (ConnectException notYet) {
-                // it is still on its way
+                // the server is still starting
             }
             process.waitFor(200, TimeUnit.MILLISECONDS);
         }
@@ -91,7 +91,10 @@ final class RealKeycloak implements AutoCloseable {
         }
     }
 
-    /** What its own script does; told that it is built, it starts as it was delivered and is not built anew. */
+    /**
+     * The command that Keycloak's own script runs. It is marked as already built, so that it starts as shipped without
+     * rebuilding.
+     */
     private static List<String> command(int port) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());

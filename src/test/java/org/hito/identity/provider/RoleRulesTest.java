@@ -38,7 +38,7 @@ class RoleRulesTest {
                 .containsExactly(Map.entry(Role.DIRECTOR, "chamber: groups=heads"));
         assertThat(rules.roles(said("chamber", Map.of("realm_access", Map.of("roles", List.of("auditor"))))))
                 .containsOnlyKeys(Role.AUDITOR);
-        // a group of the same name elsewhere is another group
+        // a group with the same name elsewhere is a different group
         assertThat(rules.admits(said("google", Map.of("groups", List.of("heads")))))
                 .isFalse();
         assertThat(rules.admits(said("google", Map.of("email", "ana@Example.org", "email_verified", true))))

@@ -39,7 +39,7 @@ final class TwoServersBrowser {
         return go(at.resolve(path), null);
     }
 
-    /** @param text what the link says */
+    /** @param text the link's text */
     TwoServersBrowser follow(String text) throws IOException, InterruptedException {
         Matcher link = Pattern.compile("<a [^>]*href=\"([^\"]+)\"[^>]*>" + Pattern.quote(text))
                 .matcher(page);
@@ -47,7 +47,7 @@ final class TwoServersBrowser {
         return open(HtmlUtils.htmlUnescape(link.group(1)));
     }
 
-    /** @param action the end of the address to which the form goes, without its query */
+    /** @param action the end of the form's action URL, without its query */
     TwoServersBrowser send(String action, Map<String, String> typed) throws IOException, InterruptedException {
         Matcher form = Pattern.compile(
                         "<form[^>]* action=\"([^\"?]*" + action + "(?:\\?[^\"]*)?)\".*?</form>", Pattern.DOTALL)
@@ -73,7 +73,7 @@ final class TwoServersBrowser {
         return status;
     }
 
-    /** What a reader sees. */
+    /** Returns the page's visible text. */
     String text() {
         return HtmlUtils.htmlUnescape(
                 page.replaceAll("(?s)<head>.*?</head>|<[^>]*>", " ").replaceAll("\\s+", " "));

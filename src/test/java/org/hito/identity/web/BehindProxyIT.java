@@ -30,7 +30,7 @@ class BehindProxyIT {
         HttpResponse<String> entered = browser.signIn("proxied", PASSWORD);
 
         assertThat(entered.statusCode()).isEqualTo(302);
-        // a place on another origin, http:// included, is refused by the page's own policy
+        // the page's own security policy blocks a redirect to another origin, including http://
         assertThat(entered.headers().firstValue("Location")).hasValue("/");
         assertThat(entered.headers().allValues("Set-Cookie"))
                 .anyMatch(it -> it.startsWith("SESSION="))
@@ -38,7 +38,7 @@ class BehindProxyIT {
         assertThat(browser.get("/me").body()).contains("Person proxied");
     }
 
-    /** A passkey belongs to the name in the address of the browser, or no browser makes one. */
+    /** A passkey must be bound to the host name in the browser's URL, or the browser will not create it. */
     @Test
     void aPasskeyIsMadeForWhereTheBrowserIs() throws Exception {
         people.withPassword("keyed", PASSWORD, Role.AUDITOR);

@@ -34,7 +34,7 @@ class BelowPathIT {
     private static final String PASSWORD = "cuatro hitos en marcha";
     private static final String PREFIX = "/hito";
 
-    /** What a browser asks for by GET. */
+    /** The attributes whose URLs a browser requests with GET. */
     private static final Set<String> READ = Set.of("href", "src");
 
     private static final Pattern LINK = Pattern.compile("\\b(href|src|action|hx-get|data-[a-z]+-url)=\"(/[^\"#]*)");

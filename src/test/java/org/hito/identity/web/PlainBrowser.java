@@ -25,13 +25,13 @@ class PlainBrowser {
     private final Map<String, String> headers;
     private final String root;
 
-    /** @param headers what the proxy says about the browser */
+    /** @param headers the headers that the proxy adds about the browser */
     PlainBrowser(String root, Map<String, String> headers) {
         this.root = root;
         this.headers = headers;
     }
 
-    /** One whose proxy has talked HTTPS with it. */
+    /** A browser that reaches the proxy over HTTPS. */
     static PlainBrowser overHttps(String root, String address) {
         return new PlainBrowser(
                 root,

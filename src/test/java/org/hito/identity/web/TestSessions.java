@@ -19,7 +19,7 @@ public class TestSessions {
         this.sessions = sessions;
     }
 
-    /** Value of the cookie {@code SESSION}. */
+    /** Returns the value of the {@code SESSION} cookie. */
     public String open(PersonView person) {
         return open(sessions, person);
     }

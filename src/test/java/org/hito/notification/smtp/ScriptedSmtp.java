@@ -17,7 +17,7 @@ import javax.net.ssl.SSLSocket;
 /** An SMTP server on loopback for what GreenMail cannot do: STARTTLS and chosen replies. */
 public final class ScriptedSmtp implements AutoCloseable {
 
-    /** Stands for the end of the message in {@link #replying}. */
+    /** Represents the end of the message in {@link #replying}. */
     public static final String END_OF_DATA = ".";
 
     /** A reply that closes the connection instead. */

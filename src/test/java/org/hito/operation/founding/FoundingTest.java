@@ -229,7 +229,7 @@ class FoundingTest {
         return formalised((stage, data) -> {});
     }
 
-    /** @param design what the design of the organisation says beside what it must */
+    /** @param design adds optional answers to the organisation design form */
     private Stage formalised(BiConsumer<Stage, ObjectNode> design) {
         Stage stage = scene.registered();
         for (Phase phase : List.of(Phase.MOBILISATION, Phase.STRATEGY, Phase.STRUCTURING)) {
@@ -244,7 +244,7 @@ class FoundingTest {
         return stage;
     }
 
-    /** The director keeps what the form begins with, but for the change. */
+    /** The director submits the form's initial data with this change. */
     private void does(Stage stage, String step, Consumer<ObjectNode> change) {
         String task = scene.open(stage).stream()
                 .filter(it -> it.definition().equals(step))

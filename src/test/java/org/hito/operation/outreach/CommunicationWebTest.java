@@ -66,7 +66,7 @@ class CommunicationWebTest {
         return JsonPath.read(api(200, get("/api" + path + "/planned"), person), "$[*].due");
     }
 
-    /** What phase IV would have kept. */
+    /** Stores the communication plan that phase IV would have saved. */
     private void planned(Stage stage) {
         String row =
                 "{\"audience\":\"%s\",\"means\":[\"NEWSLETTER\"],\"message\":\"Qué programas hay\",\"frequency\":\"%s\",\"owner\":\"Ana\",\"firstOn\":\"%s\"}";

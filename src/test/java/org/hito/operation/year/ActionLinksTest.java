@@ -214,7 +214,7 @@ class ActionLinksTest {
                 indicator);
     }
 
-    /** The initiative operates, and the council has approved this plan; gives the path of the year. */
+    /** Makes the initiative operating, with this plan approved by the council. Returns the year's path. */
     private String begun(Stage stage, List<YearAction> plan) {
         jdbc.sql("UPDATE initiative SET status = 'OPERATING' WHERE id = ?")
                 .param(stage.initiative())

@@ -159,7 +159,7 @@ class YearPagesTest {
                 }));
     }
 
-    /** The address to which the line of that year leads. */
+    /** Returns the URL that the row of that year links to. */
     private String diagram(Stage stage, String life, OperatingYear operatingYear) {
         String page = page(stage, life);
         assertThat(page).contains("Año " + operatingYear.number());

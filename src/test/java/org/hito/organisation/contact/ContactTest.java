@@ -159,7 +159,7 @@ class ContactTest {
         assertThat(textsWith(right)).isEmpty();
     }
 
-    /** What a field that names a person offers. */
+    /** Returns the suggestions of a field for a person's name. */
     private String offered(UUID director, String typed) {
         return Answer.of(
                 mvc,
@@ -243,7 +243,7 @@ class ContactTest {
         send(404, stage.director(), post("/api/actors/" + UUID.randomUUID() + "/contacts"), good);
     }
 
-    /** Every table of text that holds it, asked of the whole database. */
+    /** Searches the whole database and returns the tables that contain the text. */
     private List<String> textsWith(String words) {
         return jdbc
                 .sql(

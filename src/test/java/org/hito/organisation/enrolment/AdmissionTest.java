@@ -111,7 +111,7 @@ class AdmissionTest {
         String it = organisation().toString();
         assertThat(served(409, stage)).contains("Falta el municipio", "Complete o corrija su ficha");
 
-        // somebody takes part, so that there is a form to send
+        // the form is only available if there are participants
         named(stage, "Bello", true, "Hilos " + UUID.randomUUID());
         named(stage, "Bello", true, "Tejidos " + UUID.randomUUID());
         refused(
@@ -234,7 +234,7 @@ class AdmissionTest {
         assertThat(standing(stage)).isEqualTo("PARTICIPANT []");
     }
 
-    /** The statement that brings firms of earlier days under the rules. */
+    /** Returns the migration statement that applies the admission rules to existing firms. */
     private static String ofMigration(String begin) throws IOException {
         String all = new ClassPathResource("db/migration/V220__actor_admission.sql")
                 .getContentAsString(StandardCharsets.UTF_8);
@@ -286,7 +286,7 @@ class AdmissionTest {
                 .single();
     }
 
-    /** A free service is given to the firm, or refused. */
+    /** Tries to deliver a free service to the firm, and expects this status. */
     private String served(int status, Stage stage) {
         String service = JsonPath.read(
                 send(

@@ -172,7 +172,7 @@ class OrganisationMergerTest extends AuditedCommandsCheck {
     @Test
     void the_one_with_a_tax_id_is_proposed_to_be_kept_whichever_came_first() {
         for (int i = 0; i < 5; i++) {
-            // long enough to be near to no other
+            // long enough not to resemble any other name
             String mark = UUID.randomUUID().toString();
             String known = made("Talabarteros " + mark + " Ltda", taxId(), "Bello");
             String other = made("Talabarteros " + mark + " S.A.S.", "", "Bello");
@@ -215,12 +215,12 @@ class OrganisationMergerTest extends AuditedCommandsCheck {
         moved.add("organisation_identity");
         // activity codes stay with the merged organisation, and their query follows the merge
         moved.add("organisation_activity");
-        // what was signed is never written again: whoever reads it follows the merge
+        // signed data are never rewritten; readers follow the merge
         moved.add("operation_signature");
-        // and so it is with who met and sold what at encounters
+        // the same applies to the meetings and sales at firm events
         moved.addAll(List.of("encounter_guest", "encounter_meeting", "encounter_meeting", "encounter_contact"));
         moved.addAll(List.of("encounter_contact", "encounter_deal", "encounter_deal"));
-        // pairs that may be one are found anew
+        // possible duplicates are recomputed
         moved.addAll(List.of("organisation_alike", "organisation_alike", "organisation_uncompared"));
 
         assertThat(pointing).containsExactlyInAnyOrderElementsOf(moved);
@@ -276,7 +276,7 @@ class OrganisationMergerTest extends AuditedCommandsCheck {
                         .query(String.class)
                         .list())
                 .containsExactly(stays);
-        // no history tells of it
+        // this row has no audit entry
         jdbc.sql("DELETE FROM enrolment WHERE initiative = ?")
                 .param(stage.initiative())
                 .update();

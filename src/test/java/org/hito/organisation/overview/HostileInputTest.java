@@ -39,7 +39,7 @@ class HostileInputTest {
 
     private static final AtomicInteger NEXT = new AtomicInteger(630_100_000);
 
-    /** What no endpoint takes, whatever it is for. */
+    /** Request bodies that every endpoint must reject. */
     private static final List<String> NO_BODY = List.of(
             "",
             "null",
@@ -56,7 +56,7 @@ class HostileInputTest {
             "{\"data\":{},\"approved\":true}",
             "{\"data\":{\"approved\":true,\"__proto__\":{},\"class\":\"x\"}}");
 
-    /** In the place of any answer. */
+    /** Values that are tried in place of each answer. */
     private static final List<String> VALUES = List.of(
             "null",
             "true",
@@ -190,7 +190,7 @@ class HostileInputTest {
         }
     }
 
-    /** Every endpoint that takes data, with data that it takes. */
+    /** Returns every endpoint that accepts data, each with valid data. */
     private List<Door> doors() {
         String firm = made("/api/actors", actor());
         String other = made("/api/actors", actor());
@@ -333,7 +333,7 @@ class HostileInputTest {
         }
     }
 
-    /** How many rows there are of all that these endpoints write. */
+    /** Returns the row counts of all tables that these endpoints write to. */
     private String stored() {
         return jdbc.sql(
                         """

@@ -205,7 +205,7 @@ class OrganisationWebTest {
         assertThat(again).contains("Elija una opción", "Ese NIT ya es de «Rehabilitación del Sur»");
     }
 
-    /** Without its kind, which the form requires. */
+    /** Builds a request without the organisation's kind, which the form requires. */
     private MockHttpServletRequestBuilder unsaid(String name, String taxId) {
         return post("/actors/new")
                 .with(as.visitor("director"))

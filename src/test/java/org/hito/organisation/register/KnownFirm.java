@@ -3,7 +3,7 @@ package org.hito.organisation.register;
 /** A test firm with all the data that the eligibility rules need. */
 public final class KnownFirm {
 
-    /** The same, as what is sent of an organisation has it. */
+    /** The same data as JSON members for an organisation request. */
     public static final String JSON =
             "\"kind\":\"FIRM\",\"municipality\":\"Bello\",\"constituted\":true,\"chainLinks\":[\"MACHINERY\"]";
 

@@ -29,7 +29,7 @@ class SimilarNameIndexTest {
         assertThat(names.mostSimilar(asked, LEAST).orElse(null)).isEqualTo(near);
     }
 
-    /** Each held against each would be 2,500 million comparisons. */
+    /** Comparing every pair would take 2,500 million comparisons. */
     @Test
     @Timeout(60)
     void fifty_thousand_names_that_begin_alike_are_held_against_as_many() {

@@ -270,7 +270,7 @@ class OrganisationImportTest {
         send(409, "director", get("/api/actor-imports/" + id + "/to-mend.xlsx"), null);
     }
 
-    /** Where the page leads after the director brought a file. */
+    /** Uploads a file as the director and returns the redirect URL. */
     private String brought(String name, byte[] content) throws Exception {
         return mvc.perform(multipart("/actors/imports")
                         .file(new MockMultipartFile("file", name, null, content))
@@ -465,7 +465,7 @@ class OrganisationImportTest {
                 .formatted(mark, line, taxId());
     }
 
-    /** Seven ways of being wrong, one after the other. */
+    /** Returns an invalid line, cycling through seven kinds of error. */
     private static String wrong(int line, String mark, String registered, String taken, Map<Integer, String> expected) {
         TaxId right = new TaxId(String.valueOf(NEXT.incrementAndGet()));
         String name = "Mala " + mark + " " + line;

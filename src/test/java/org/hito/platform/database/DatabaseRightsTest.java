@@ -46,7 +46,7 @@ class DatabaseRightsTest {
             })
     void isRefusedToTheApplication(String statement) throws SQLException {
         try (Connection application = database.asApplication()) {
-            // a GRANT of rights that one does not hold is only a warning in PostgreSQL
+            // in PostgreSQL, a GRANT of privileges that the role lacks is only a warning
             if (statement.startsWith("GRANT")) {
                 var granted = application.createStatement();
                 granted.execute(statement);

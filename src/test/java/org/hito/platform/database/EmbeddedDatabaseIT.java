@@ -132,7 +132,7 @@ class EmbeddedDatabaseIT {
         Path pidFile = folder.resolve("postgres/data/postmaster.pid");
         long pid = Long.parseLong(Files.readAllLines(pidFile).get(0));
         ProcessHandle.of(pid).orElseThrow().destroyForcibly();
-        // closing finds no server to stop, and its children let go of the memory a moment later
+        // closing finds no server to stop, and its child processes release the memory a moment later
         assertThatThrownBy(first::close).isInstanceOf(StartupRefused.class);
         try (EmbeddedDatabase second = EmbeddedDatabase.open(folder)) {
             assertThat(words(second)).contains("committed");

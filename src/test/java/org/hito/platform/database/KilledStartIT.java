@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class KilledStartIT {
 
-    /** What the first start leaves on disk, in order; it is killed as soon as each of them appears. */
+    /** The files that the first start creates, in order. The process is killed as soon as each one appears. */
     private static final List<String> TRACES = List.of(
             "postgres/passwords.properties",
             "postgres/binaries/unpacking/bin/postgres",

@@ -34,7 +34,7 @@ class PostgresBinariesIT {
         assertThat(PostgresBinaries.unpackedByTar(new byte[] {1, 2, 3}, folder)).isFalse();
     }
 
-    /** Files by name with their size, and whether they can be run. */
+    /** Returns each file's size and whether it is executable, by name. */
     private static Map<String, String> content(Path home) throws IOException {
         Map<String, String> found = new TreeMap<>();
         try (Stream<Path> files = Files.walk(home)) {

@@ -22,17 +22,17 @@ public final class ServedDatabase {
         return DriverManager.getConnection(url(name), PostgresServer.SUPERUSER, password());
     }
 
-    /** Its address, with name and password in it. */
+    /** Returns the database's URL, including user name and password. */
     public String address(String name) throws IOException {
         return url(name) + "?user=" + PostgresServer.SUPERUSER + "&password=" + password();
     }
 
-    /** What another copy of Hito needs to work on it too. */
+    /** Returns the settings with which another instance can use this database. */
     public List<String> settings() throws IOException {
         return settings(TestServer.DATABASE);
     }
 
-    /** Makes an empty database on the same server, unless there is one of that name. */
+    /** Creates an empty database on the same server, unless one with that name exists. */
     public void make(String name) throws SQLException, IOException {
         try (Connection superuser = superuser("postgres");
                 Statement statement = superuser.createStatement()) {
@@ -44,7 +44,7 @@ public final class ServedDatabase {
         }
     }
 
-    /** What a Hito needs to work on a database of its own on the same server, which is made for it. */
+    /** Creates a separate database on the same server, and returns the settings with which an instance can use it. */
     public List<String> another(String name) throws SQLException, IOException {
         make(name);
         return settings(name);

@@ -11,12 +11,12 @@ import org.hito.platform.startup.StartupRefused;
 /** The embedded PostgreSQL server for tests: fast instead of durable, with capacity for many Spring contexts. */
 public final class TestServer {
 
-    /** The one that the application finds in its data folder. */
+    /** The name of the database that the application uses in its data folder. */
     public static final String DATABASE = EmbeddedDatabase.DATABASE;
 
     private static final int PARALLEL_BUILDS = 8;
 
-    /** What is asked is counted where a test wants it, and nowhere else. */
+    /** Settings for speed. Statements are tracked only where a test enables it. */
     private static final Map<String, String> QUICK = Map.of(
             "fsync",
             "off",
@@ -35,7 +35,7 @@ public final class TestServer {
         this.database = database;
     }
 
-    /** Takes the first folder below {@code parent} that no other JVM holds; its programs and data are used again. */
+    /** Uses the first folder below {@code parent} that no other JVM has locked. Its binaries and data are reused. */
     public static TestServer startBelow(Path parent) throws Exception {
         Map<String, String> quick = new HashMap<>(EmbeddedDatabase.SETTINGS);
         quick.putAll(QUICK);
@@ -56,12 +56,12 @@ public final class TestServer {
         }
     }
 
-    /** As an application starts it, in the data folder that one is to find. */
+    /** Starts the server as the application does, in the data folder that an application will use. */
     public static TestServer startAsAtWork(Path data) {
         return new TestServer(EmbeddedDatabase.open(data));
     }
 
-    /** In a data folder whose database is to take much at once: what a crash meanwhile would cost is made anew. */
+    /** Starts the server with settings for bulk loading. They are not crash-safe, but the data can be regenerated. */
     public static TestServer startToLoad(Path data) {
         Map<String, String> settings = new HashMap<>(EmbeddedDatabase.SETTINGS);
         settings.putAll(QUICK);

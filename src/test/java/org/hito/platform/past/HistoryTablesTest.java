@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
  */
 class HistoryTablesTest {
 
-    /** Secrets, drafts, mails, files of others, and people, who may ask to be erased. */
+    /** Tables without history: secrets, drafts, mails, third-party files, and personal data, which may have to be erased. */
     private static final List<String> NOT_KEPT = List.of(
             "access_token",
             "actor_consent_link",
@@ -113,7 +113,7 @@ class HistoryTablesTest {
                 .isEmpty();
     }
 
-    /** A condition inside the union would have every organisation read for the one that is asked for. */
+    /** With a condition inside the union, looking up one organisation would read them all. */
     @Test
     void aJoinFollowsIndexesIntoWhatWas() throws SQLException {
         List<String> plan = named(

@@ -91,7 +91,7 @@ class ApplicationStartIT {
         return ChildJvm.start(HitoApplication.class, all.toArray(String[]::new));
     }
 
-    /** The one sentence of a refused start. */
+    /** Returns the single error line of a failed start. */
     private static String refusal(ChildJvm child) throws Exception {
         List<String> output = child.awaitEnd()
                 .lines()

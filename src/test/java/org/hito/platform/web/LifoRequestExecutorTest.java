@@ -110,7 +110,7 @@ class LifoRequestExecutorTest {
         return new LifoRequestExecutor(tomcat);
     }
 
-    /** A request that has begun and keeps its thread. */
+    /** A request that has started and blocks its thread. */
     private final class Held {
 
         final CompletableFuture<Thread> thread = new CompletableFuture<>();
@@ -124,7 +124,7 @@ class LifoRequestExecutorTest {
             thread.join();
         }
 
-        /** A thread that waits for work does so for a limited time, unlike one that is held. */
+        /** An idle thread waits with a timeout, unlike a blocked one. */
         void end() {
             mayEnd.complete(true);
             await().until(() -> thread.join().getState() == Thread.State.TIMED_WAITING);

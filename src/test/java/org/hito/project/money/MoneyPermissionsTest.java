@@ -149,7 +149,7 @@ class MoneyPermissionsTest {
         });
     }
 
-    /** A page tells it beside the fields, and its transaction takes back what was written meanwhile. */
+    /** A page shows the rejection next to the fields, and its transaction rolls back what was written meanwhile. */
     @Test
     void what_a_rule_refuses_on_a_page_is_on_record_and_what_was_mistyped_is_not() {
         spend(422, "", "SUPPORT");
@@ -229,7 +229,7 @@ class MoneyPermissionsTest {
         return offered(contribution, stage.director());
     }
 
-    /** What the interface says one may do, having made sure that page and refusals say the same. */
+    /** Returns the actions that the REST API offers, after checking that the page and the rejections agree. */
     private List<String> offered(String id, UUID person) {
         String path = "/api/contributions/" + id;
         MockHttpServletResponse told = ask(person, get(path));

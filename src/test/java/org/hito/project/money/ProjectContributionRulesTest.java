@@ -185,7 +185,7 @@ class ProjectContributionRulesTest {
                 })));
     }
 
-    /** Its id. */
+    /** Creates an organisation with a pledged contribution, and returns the contribution's id. */
     private String promised(String name, String kind) {
         by(201, post("/api/actors"), "{\"data\":{\"name\":\"%s\",\"kind\":\"%s\"}}".formatted(name, kind));
         return JsonPath.read(send(201, "/api/contributions", contribution(name, project.toString())), "$.id");

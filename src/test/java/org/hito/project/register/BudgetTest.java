@@ -8,7 +8,7 @@ import java.util.List;
 import org.hito.project.register.BudgetPart.Purpose;
 import org.junit.jupiter.api.Test;
 
-/** Each part is released once, and what was released stays whatever is planned later. */
+/** Each part of a budget is released once, and later planning does not change a released amount. */
 class BudgetTest {
 
     private static final Instant NOW = Instant.parse("2030-03-04T15:00:00Z");

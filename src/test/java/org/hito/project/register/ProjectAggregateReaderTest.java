@@ -16,7 +16,7 @@ class ProjectAggregateReaderTest {
     @Autowired
     ProjectAggregateReader whole;
 
-    /** The projects of the demonstration stand at every gate, so that each list of theirs has something somewhere. */
+    /** The demo data have projects at every gate, so each of a project's lists is filled in at least one of them. */
     @Test
     void reads_what_the_repository_has_stored() {
         List<Project> stored = repository.findAll();

@@ -327,7 +327,7 @@ class IndicatorWebTest {
         api(404, get("/api/forms/record-measurement?about=" + id), stranger);
     }
 
-    /** The id of the only measurement that counts. */
+    /** Returns the id of the only measurement that counts. */
     private String counting(String id, UUID director, int value) {
         String all = api(200, get("/api/indicators/" + id + "/measurements"), director);
         assertThat(JsonPath.<List<Integer>>read(all, "$.items[*].value")).containsExactly(value);

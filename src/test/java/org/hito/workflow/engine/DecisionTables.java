@@ -21,7 +21,7 @@ public final class DecisionTables {
 
     private DecisionTables() {}
 
-    /** The outputs of every row that holds, in the order of the table. */
+    /** Returns the outputs of every matching rule, in table order. */
     public static List<Map<String, Object>> evaluate(String module, String decision, Map<String, Object> inputs) {
         return ENGINE.evaluateDecisionTable(
                         PARSED.computeIfAbsent(module + "/" + decision, DecisionTables::parse), inputs)

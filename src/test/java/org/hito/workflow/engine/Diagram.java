@@ -53,7 +53,7 @@ record Diagram(
         return segments;
     }
 
-    /** Everything drawn, labels included. */
+    /** Returns the bounding box of the whole diagram, including labels. */
     Rectangle2D extent() {
         Rectangle2D all = (Rectangle2D) shapes.values().iterator().next().clone();
         swimlanes.values().forEach(all::add);

@@ -130,7 +130,7 @@ class ModelCodeTest {
         }
     }
 
-    /** Each key is a component of the record; the rows of a list are records of their own. */
+    /** Asserts that each key is a component of the record. The rows of a list are nested records. */
     private static void holdsTheFieldsOf(JsonNode components, Class<?> type) {
         Map<String, JsonNode> fields = fields(components);
         Map<String, RecordComponent> parts = Arrays.stream(type.getRecordComponents())
@@ -150,7 +150,7 @@ class ModelCodeTest {
                 : type instanceof Class<?> plain ? plain : Object.class;
     }
 
-    /** Fields, lists and groups with a path, by key; other groups only order the page. */
+    /** Returns the fields, lists and groups with a path, by key. Other groups only affect the layout. */
     private static Map<String, JsonNode> fields(JsonNode components) {
         Map<String, JsonNode> fields = new TreeMap<>();
         for (JsonNode component : components) {
@@ -190,7 +190,7 @@ class ModelCodeTest {
         return name.isEmpty() ? Introspector.decapitalize(type.getSimpleName()) : name;
     }
 
-    /** What stands beside the models of a module: the classes of its {@code process} package, loaded but not started. */
+    /** Returns the classes of each module's {@code process} package, loaded but not initialised. */
     private static List<? extends Class<?>> classes() {
         try (Stream<Path> files = Files.walk(COMPILED.resolve("org/hito"))) {
             return files.filter(file -> file.getParent().endsWith("process")

@@ -39,7 +39,7 @@ class ModelContractTest {
             Map.entry("exclusiveGateway", "Gateway"),
             Map.entry("eventBasedGateway", "Gateway"));
 
-    /** What else may stand in a process; a script, a class or a listener is none of it. */
+    /** The other elements allowed in a process. Scripts, classes and listeners are not allowed. */
     private static final Set<String> OTHER_ELEMENTS = Set.of(
             "collaboration",
             "participant",

@@ -22,7 +22,7 @@ public final class ModelEngine {
 
     private ModelEngine() {}
 
-    /** Fails the test class when a node or flow of a model was never walked, the named helper models apart. */
+    /** Fails the test class if a node or flow of a model was never executed, except in the named helper models. */
     public static ProcessEngineCoverageExtension coveringAllBut(String... helpers) {
         AbstractAssertions.init(SharedConfiguration.INSTANCE.buildProcessEngine());
         return ProcessEngineCoverageExtension.builder(SharedConfiguration.INSTANCE)
@@ -31,47 +31,43 @@ public final class ModelEngine {
                 .build();
     }
 
-    /** What a model calls in a service task. */
+    /** Registers the bean that a service task calls. */
     public static void delegate(String bean, JavaDelegate delegate) {
         Mocks.register(bean, delegate);
     }
 
-    /** What a timer asks for its date. */
+    /** Registers the bean that supplies a timer's date. */
     public static void date(String bean, DateOf date) {
         Mocks.register(bean, date);
     }
 
-    /** What a timer that turns asks for its cycle. */
+    /** Registers the bean that supplies a repeating timer's cycle. */
     public static void cycle(String bean, CycleOf cycle) {
         Mocks.register(bean, cycle);
     }
 
-    /** What a multi-instance task asks for its rows. */
+    /** Registers the bean that supplies a multi-instance task's collection. */
     public static void rows(String bean, RowsOf rows) {
         Mocks.register(bean, rows);
     }
 
-    /** What a completion condition asks. */
+    /** Registers the bean that evaluates a completion condition. */
     public static void condition(String bean, Condition condition) {
         Mocks.register(bean, condition);
     }
 
-    /** A date for an execution. */
     public interface DateOf {
         Date of(DelegateExecution execution);
     }
 
-    /** A cycle for an execution. */
     public interface CycleOf {
         String of(DelegateExecution execution);
     }
 
-    /** Rows for an execution. */
     public interface RowsOf {
         Collection<String> of(DelegateExecution execution);
     }
 
-    /** A yes or no for an execution. */
     public interface Condition {
         boolean test(DelegateExecution execution);
     }

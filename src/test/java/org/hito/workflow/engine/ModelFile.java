@@ -59,7 +59,7 @@ record ModelFile(Path path, Document xml) {
         }
     }
 
-    /** What file and process or decision are called. */
+    /** The name shared by the file and its process or decision. */
     String id() {
         return path.getFileName().toString().replaceFirst("\\.\\w+$", "");
     }
@@ -77,12 +77,12 @@ record ModelFile(Path path, Document xml) {
         return xml.getDocumentElement();
     }
 
-    /** Elements of that local name, wherever they stand. */
+    /** Returns the elements with that local name, at any depth. */
     List<Element> elements(String name) {
         return in(root(), name);
     }
 
-    /** Everything of a process: what is drawn and what it contains. */
+    /** Returns all elements in the BPMN namespace: the drawn elements and their children. */
     Stream<Element> content() {
         return in(root(), "*").stream().filter(element -> BPMN.equals(element.getNamespaceURI()));
     }

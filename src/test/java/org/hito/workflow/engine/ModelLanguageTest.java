@@ -73,7 +73,7 @@ class ModelLanguageTest {
         }
     }
 
-    /** Names that people see: not the message names, and input data repeats the label of its input. */
+    /** Whether users see the element's name. Message names are not shown, and input data repeat the label of their input. */
     private static boolean labelled(Element element) {
         return !Set.of("message", "definitions", "inputData").contains(element.getLocalName())
                 && !label(element).isEmpty();

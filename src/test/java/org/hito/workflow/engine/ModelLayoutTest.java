@@ -216,7 +216,7 @@ class ModelLayoutTest {
         return some.stream().anyMatch(line -> others.stream().anyMatch(line::intersectsLine));
     }
 
-    /** Gateways are diamonds, everything else is taken as its box. */
+    /** Gateways are treated as diamonds, and all other nodes as rectangles. */
     private static boolean onBorder(Diagram diagram, String node, Point2D point) {
         Rectangle2D box = diagram.shapes().get(node);
         double x = Math.abs(point.getX() - box.getCenterX()) / (box.getWidth() / 2);

@@ -17,14 +17,14 @@ public final class ModelStubs {
 
     private ModelStubs() {}
 
-    /** The deployment, to be removed after the test. */
+    /** Deploys stub models and returns the deployment's id, for removal after the test. */
     public static String deploy(String... ids) {
         DeploymentBuilder deployment = repositoryService().createDeployment();
         Stream.of(ids).forEach(id -> deployment.addModelInstance(id + ".bpmn", model(id)));
         return deployment.deploy().getId();
     }
 
-    /** Ends the called model with a fact. */
+    /** Ends the called process with a result variable. */
     public static void answer(String process, ProcessInstance caller, String fact, String value) {
         complete(task("UserTask_Answer", calledProcessInstance(process, caller)), withVariables(fact, value));
     }

@@ -169,7 +169,7 @@ class RegionModelsIT extends ReleaseTestBase {
                 .getVersion();
     }
 
-    /** The model as a later version of Hito has it. */
+    /** Returns the model as a later version of Hito would ship it. */
     private static byte[] newer(SortedMap<String, byte[]> standard, int jar) {
         return new String(standard.get(MOBILISATION), StandardCharsets.UTF_8)
                 .replaceFirst("camunda:versionTag=\"[^\"]*\"", "camunda:versionTag=\"jar-" + jar + "\"")

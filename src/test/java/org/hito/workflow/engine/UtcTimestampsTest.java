@@ -84,7 +84,7 @@ class UtcTimestampsTest {
         assertThat(due("far")).isEqualTo(LocalDateTime.ofInstant(DUE, ZoneOffset.UTC));
     }
 
-    /** A task in the engine and in the inbox, and a timer beside it, by the driver of a JVM in that zone. */
+    /** Writes an engine task, its task list row and a timer, through the JDBC driver of a JVM in that time zone. */
     private void write(ZoneId zone, String id, Instant made) throws SQLException {
         TimeZone.setDefault(TimeZone.getTimeZone(zone));
         insert("INSERT INTO act_ru_task (id_, create_time_) VALUES (?, ?)", id, made);

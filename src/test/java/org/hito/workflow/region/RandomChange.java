@@ -20,7 +20,7 @@ import org.camunda.bpm.model.bpmn.instance.UserTask;
 /** One random change to a shipped model, sensible or not, with what its drawing promises. */
 final class RandomChange {
 
-    /** What somebody enters in the form of an added step. */
+    /** The answers that a user enters in the form of an added step. */
     record Answer(boolean ticked, int amount, String risk) {}
 
     private record Condition(String text, Predicate<Answer> holds) {}

@@ -194,7 +194,7 @@ class InitiativeLifecycleModelTest {
                         "initiative-lifecycle", INITIATIVE, withVariables("initiativeId", INITIATIVE));
     }
 
-    /** Approves phase by phase, launch included, until the named phase or the launch stands open. */
+    /** Approves phase by phase, including the launch, until the named phase or the launch is open. */
     private static void approveUntil(ProcessInstance life, String stop) {
         for (String phase : PHASES) {
             if (phase.equals(stop)) {

@@ -65,7 +65,7 @@ final class PhasePlay {
                 .startProcessInstanceByKey(process, "initiative-1", withVariables("initiativeId", "initiative-1"));
     }
 
-    /** Completes the steps one after the other, each being the only one open at its turn. */
+    /** Completes the steps in order, asserting that each is the only open one. */
     static void work(ProcessInstance phase, String... steps) {
         for (String step : steps) {
             assertThat(phase).isWaitingAtExactly("UserTask_" + step);
@@ -93,7 +93,7 @@ final class PhasePlay {
         tasks.forEach(task -> complete(task));
     }
 
-    /** Passes the planned date; whatever was open stays open. */
+    /** Fires the timer of the planned date, and asserts that open steps stay open. */
     void passPlannedDate(ProcessInstance phase) {
         List<String> openBefore = runtimeService().getActiveActivityIds(phase.getId());
         execute(job("StartEvent_PlannedDatePassed", phase));
