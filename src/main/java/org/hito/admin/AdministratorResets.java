@@ -18,7 +18,10 @@ import org.hito.workflow.task.PendingActions;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Shows each use of {@code reset-admin} to administrators and auditors. The message cannot be dismissed. */
+/**
+ * Alerts administrators and auditors on their start page to each use of the command-line command {@code reset-admin} in the
+ * last 30 days. The alert cannot be dismissed.
+ */
 @Component
 class AdministratorResets implements PendingActions {
 

@@ -9,7 +9,10 @@ import org.hito.command.None;
 import org.hito.platform.Permission;
 import org.springframework.http.HttpStatus;
 
-/** Hides the alarms solved so far from the current user's start page. Only the audit log stores this, so that nobody can hide an alarm by editing a table. */
+/**
+ * Hides the resolved audit integrity alarms from the current user's start page. The dismissal is stored only in the audit
+ * log, so that nobody can hide an alarm by editing a table.
+ */
 @CommandRoute(
         name = "dismiss-solved-alarms",
         summary = "Hide resolved alarms from your start page",

@@ -5,7 +5,7 @@ import org.hito.command.None;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 
-/** A command on an incident. The subject is the incident's id, and only administrators may run it. */
+/** A command on an incident, that is, a failed process step. It takes the incident's id, and only administrators may run it. */
 interface IncidentCommand<I> extends InputCommand<String, I, None>, SubjectLoader<String> {
 
     @Override

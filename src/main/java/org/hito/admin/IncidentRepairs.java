@@ -13,7 +13,10 @@ import org.hito.workflow.incident.BlockedSteps;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Runs an administrator's answer to an incident, and writes it to the audit log with its reasons. */
+/**
+ * Retries, reassigns or skips a failed process step for an administrator, and writes the action and its reason to the audit
+ * log.
+ */
 @Component
 class IncidentRepairs {
 

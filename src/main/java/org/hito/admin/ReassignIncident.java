@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.util.StringUtils;
 
-/** An administrator gives a task with an incident to one person. */
+/** An administrator assigns a task that is blocked by an incident (a process failure) to one person. */
 @CommandRoute(
         name = "reassign-incident",
         summary = "Give a task with an incident to another person, with reasons",

@@ -9,7 +9,7 @@ import org.hito.identity.Role;
 import org.hito.platform.Permission;
 import org.springframework.http.HttpStatus;
 
-/** An administrator retries a step with an incident. */
+/** An administrator retries a failed process step. */
 @CommandRoute(
         name = "retry-incident",
         summary = "Retry a failed process step",

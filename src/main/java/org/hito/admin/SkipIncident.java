@@ -9,7 +9,7 @@ import org.hito.identity.Role;
 import org.hito.platform.Permission;
 import org.springframework.http.HttpStatus;
 
-/** An administrator skips a step with an incident. The council sees it as a waiver. */
+/** An administrator skips a failed process step. The council is shown that the step was waived. */
 @CommandRoute(
         name = "skip-incident",
         summary = "Skip a step with an incident, with reasons",

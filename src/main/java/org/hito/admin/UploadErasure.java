@@ -5,7 +5,7 @@ import org.hito.spreadsheet.upload.UploadStore;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
-/** Deletes pending spreadsheet uploads at an erasure, because their files cannot be searched for the person. */
+/** Deletes pending spreadsheet uploads when a person's data are erased, because the files cannot be searched for that person. */
 @Component
 class UploadErasure {
 

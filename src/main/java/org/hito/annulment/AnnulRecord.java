@@ -10,7 +10,10 @@ import org.hito.command.ReasonRequest;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
 
-/** Annuls a record that was entered by mistake. Its page explains the effect, and so is its own confirmation. */
+/**
+ * Annuls a record that was entered by mistake. Its page already explains the effect, so there is no separate confirmation
+ * step.
+ */
 @CommandRoute(
         name = "annul-record",
         summary = "Annul a record that was entered by mistake, with reasons",

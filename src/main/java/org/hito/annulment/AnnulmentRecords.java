@@ -8,7 +8,10 @@ import org.hito.audit.record.RecordType;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
-/** Compares the annulments of all types whose annulled rows are deleted. */
+/**
+ * Declares the tamper check that compares stored annulments with the audit log, for all record types whose rows are deleted
+ * when annulled.
+ */
 @Component
 class AnnulmentRecords implements RecordDeclaration {
 

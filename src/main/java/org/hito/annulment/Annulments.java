@@ -24,7 +24,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Stores annulments with their audit entries. The row of an entry of money is never changed, so its own comparison stays true. */
+/**
+ * Stores annulments, which mark records as entered by mistake, and writes their audit entries. The row of an annulled
+ * financial entry is never changed, so it still matches its original audit entry.
+ */
 @Component
 public class Annulments {
 
@@ -101,7 +104,7 @@ public class Annulments {
                 .alwaysEntered();
     }
 
-    /** The annulments in an initiative, or outside all initiatives, the newest first. An empty type stands for all types. */
+    /** Returns the annulments in an initiative, or outside all initiatives, newest first. An empty type matches all types. */
     public PageOf<Annulment> page(@Nullable UUID initiative, String type, @Nullable String after, int limit) {
         Cursor cursor = Cursor.parse(after, 2);
         List<Annulment> rows = jdbc.sql(

@@ -5,7 +5,10 @@ import java.util.UUID;
 import org.hito.audit.ChangeLog;
 import org.hito.platform.Permission;
 
-/** A record of any annullable type. */
+/**
+ * Wraps a record of any type together with its {@link Annullable}, so that callers can show or annul it without knowing its
+ * Java type.
+ */
 public final class AnyRecord {
 
     /** Does something with a record whose Java type the caller does not know. */

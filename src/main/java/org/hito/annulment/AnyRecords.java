@@ -15,7 +15,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 import org.springframework.util.function.SingletonSupplier;
 
-/** Loads the record that the path variables {@code type} and {@code id} name. */
+/** Loads an annullable record by the path variables {@code type} and {@code id}. */
 @Component
 public class AnyRecords implements SubjectLoader<AnyRecord> {
 

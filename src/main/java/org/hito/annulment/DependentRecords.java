@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.hito.platform.ProblemException;
 import org.springframework.http.HttpStatus;
 
-/** A correction or annulment is refused, because other records depend on the old values. */
+/** Thrown when a record cannot be corrected or annulled because other records depend on it. It lists those records. */
 public class DependentRecords extends ProblemException {
 
     /** The most records that a response lists. */

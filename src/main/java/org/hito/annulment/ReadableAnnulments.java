@@ -4,7 +4,7 @@ import java.util.UUID;
 import org.hito.platform.past.AnnulledRecords;
 import org.springframework.stereotype.Component;
 
-/** Opens the past of an annulled record to those who may read its annulment. */
+/** Lets users view an annulled record as of a past date if they may read its annulment. */
 @Component
 class ReadableAnnulments implements AnnulledRecords {
 

@@ -1,4 +1,7 @@
-/** Answers the questionnaire of a label or a funder from the live tables, so it depends on no domain module. */
+/**
+ * Assessments: answers the questionnaire of a quality label or a funder from an initiative's records. It reads only the live
+ * tables (flat reporting tables), so it depends on no domain module.
+ */
 @ApplicationModule(
         allowedDependencies = {
             "audit",

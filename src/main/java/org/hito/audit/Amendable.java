@@ -1,8 +1,9 @@
 package org.hito.audit;
 
 /**
- * Records that are corrected in place and annulled by deleting their row. The audit entry of such an amendment names the record,
- * and has each changed value with {@code before} and {@code after}. A comparison applies it to the earlier entries.
+ * Describes a type of record that is corrected in place and annulled by deleting its row. The audit entry of such an
+ * amendment names the record, and has each changed value with {@code before} and {@code after}. The tamper check applies it
+ * to the record's earlier entries.
  *
  * @param name the type's permanent name in the API
  * @param table has the column {@code id}
@@ -17,7 +18,7 @@ public record Amendable(String name, String table, String corrected, String annu
     /** The field with the person who entered the record. The entry's own actor is the one who amended it. */
     public static final String ENTERED_BY = "enteredBy";
 
-    /** For records that are never corrected in this way. Their one event stands for both. */
+    /** For records that are never corrected in this way. The annulment event is also used as the correction event. */
     public static Amendable annulledOnly(String name, String table, String annulled) {
         return new Amendable(name, table, annulled, annulled);
     }

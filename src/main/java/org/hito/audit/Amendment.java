@@ -4,7 +4,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The audit entry of a correction or an annulment, as a comparison reads it.
+ * The audit entry of a correction or an annulment, as read by the tamper check that compares tables with the audit log.
  *
  * @param reading converts a logged value to what the table holds today
  */

@@ -9,7 +9,8 @@ import org.hito.audit.AuditLogVerifier.Problem;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A break found in the audit log. Alarms are stored permanently in the signed checkpoints.
+ * An alarm about a break in the audit log's hash chain or checkpoints. Alarms are stored permanently in the signed
+ * checkpoints.
  *
  * @param stream the broken stream, or {@link #CHECKPOINTS}
  * @param seq the first invalid entry, or the changed checkpoint; 0 if there is none

@@ -5,7 +5,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * Identifies the audit entries that record edits of one record.
+ * Selects the audit entries that record the edits of one record, by stream, event and id.
  *
  * @param values what an entry's data must contain, such as the record's id
  */

@@ -5,7 +5,8 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * The hourly event with the latest checkpoint, for listeners that copy it off this server.
+ * The hourly event that announces the latest checkpoint (a signed snapshot of the audit log's hashes), for listeners that
+ * copy it off this server.
  *
  * @param hash the SHA-256 (hex) of the signed statement
  * @param files all checkpoint files so far, newest first

@@ -9,7 +9,10 @@ import org.hito.audit.Checkpoints.Signer;
 import org.hito.audit.commit.CommitCheck;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** The commits appended since the last checkpoint, and the instances that signed them. */
+/**
+ * Tracks the signed batches of audit entries (commits) that were appended since the last checkpoint, and the Hito instances
+ * that signed them.
+ */
 final class CommitsSinceCheckpoint {
 
     private final ToLongFunction<String> proved;

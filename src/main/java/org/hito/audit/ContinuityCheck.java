@@ -16,8 +16,8 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Verifies that audit streams continue from their previously noted heads: that entry is unchanged, and an unbroken chain
- * leads from it to the current head.
+ * Verifies that audit streams were not rewritten since their heads (last entries) were saved outside the database: each
+ * saved entry is unchanged, and an unbroken hash chain leads from it to the current head.
  */
 final class ContinuityCheck {
 

@@ -19,9 +19,9 @@ import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Joins another instance to the same database. Its data folder is new, or predates a restore done by another instance; both
- * look like lost checkpoints. The operator confirms once that nothing was lost, the audit log records that, and the instance
- * signs from then on.
+ * Lets an additional Hito instance join an existing database. Its data folder is new, or predates a restore done by another
+ * instance; both look as if the audit log's checkpoint files had been lost. The operator confirms once that nothing was
+ * lost, the audit log records that, and the instance signs checkpoints from then on.
  */
 public final class JoinInstance {
 

@@ -10,7 +10,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last full checkpoint merged with the incremental ones after it: the head of every stream at the latest checkpoint.
+ * The head (last entry) of every audit stream at the latest signed checkpoint, computed by merging the last full checkpoint
+ * with the incremental ones after it.
  *
  * @param last the latest checkpoint, without its heads
  * @param heads the heads of all streams except those that it marks as broken

@@ -14,10 +14,12 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Whether this installation is a restored copy that must send nothing to the outside. Mail, webhooks and checkpoint copies all ask
- * here. The audit log is the only state, so all instances agree and a backup of a held copy is held too.
+ * Blocks all outgoing messages while this installation is a restored copy that has not been declared live. Mail, webhooks
+ * and checkpoint copies all check it. The state is stored only in the audit log, so all instances agree and a backup of a
+ * blocked copy is blocked too.
  *
- * <p>A hold begins only while Hito is stopped. A live installation therefore reads the log once, and a held one until it is released.
+ * <p>A hold begins only while Hito is stopped. A live installation therefore reads the log once, and a held one until it is
+ * released.
  */
 @Component
 public class MessageHold implements SmartInitializingSingleton {

@@ -7,7 +7,10 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** All stream heads that were noted outside the database. If an entry has two different hashes, at most one can match. */
+/**
+ * The heads (number and hash of the last entry) of audit streams that were saved outside the database, for detecting a
+ * rewritten log. If two different hashes were saved for one entry, at most one can match.
+ */
 final class NotedHeads {
 
     private static final NavigableMap<Long, Set<String>> NONE = new TreeMap<>();

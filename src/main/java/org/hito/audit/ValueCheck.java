@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Verifies a stream's values against the commitments in its leaves, entry by entry. A later entry must record the
- * replacement of an erased value; until then the value counts as missing.
+ * Verifies the values of an audit stream's entries against the salted hashes in its chain, entry by entry. An erased value
+ * counts as missing until a later entry records its replacement.
  */
 final class ValueCheck {
 

@@ -9,7 +9,10 @@ import org.hito.platform.PlausibilityWarnings;
 import org.hito.platform.web.DateFormatter;
 import org.springframework.stereotype.Component;
 
-/** The rule for the dates of records, in forms and in commands without a form. */
+/**
+ * Validates the dates that users enter, in forms and in commands: it rejects impossible dates and warns about those ten or
+ * more years away.
+ */
 @Component
 public class DateRule {
 

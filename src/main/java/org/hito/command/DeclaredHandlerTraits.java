@@ -7,7 +7,10 @@ import org.springframework.core.MethodParameter;
 import org.springframework.stereotype.Component;
 import org.springframework.web.method.HandlerMethod;
 
-/** Describes commands and hand-written handlers to the idempotency check. */
+/**
+ * Supplies the idempotency check with the input parameters of each request handler, and says whether the handler is exempt
+ * from the check.
+ */
 @Component
 class DeclaredHandlerTraits implements HandlerTraits {
 

@@ -74,12 +74,12 @@ public final class FormVersion {
         return opened(name).equals(hashes(name, value));
     }
 
-    /** Whether somebody else has changed the field, and to another value than the user's. */
+    /** Whether another user has changed the field to a value that differs from this user's. */
     public boolean conflicts(String name, @Nullable Object saved, @Nullable Object typed) {
         return !had(name, saved) && !normalise(saved).equals(normalise(typed));
     }
 
-    /** Combines two people's changes to a list. Empty if both changed the same row, or if rows cannot be told apart. */
+    /** Combines two people's changes to a list. Empty if both changed the same row, or if rows cannot be distinguished. */
     public Optional<ArrayNode> mergeRows(String name, ArrayNode saved, ArrayNode typed) {
         Set<String> before = opened(name + ROW);
         Map<String, JsonNode> theirs = rows(name, saved);

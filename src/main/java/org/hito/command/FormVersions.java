@@ -70,7 +70,8 @@ public class FormVersions {
     }
 
     /**
-     * Ends the request with the conflict page if somebody else has changed one of the fields. The caller holds the {@link EditLock}.
+     * Ends the request with the conflict page if another user has changed one of the fields. The caller holds the
+     * {@link EditLock}.
      *
      * @param back the page to return to without saving
      */

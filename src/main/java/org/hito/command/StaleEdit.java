@@ -9,7 +9,10 @@ import org.springframework.web.bind.annotation.ControllerAdvice;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.servlet.ModelAndView;
 
-/** Rolls back the submit of a stale hand-written form and shows the conflict page. */
+/**
+ * Thrown when a hand-written edit form is submitted after another user has changed the record. It rolls back the request and
+ * shows the conflict page.
+ */
 final class StaleEdit extends RuntimeException {
 
     /**

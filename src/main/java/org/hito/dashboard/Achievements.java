@@ -23,10 +23,11 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * What firms gained from initiatives: sales, joint purchases and services. The caller passes only initiatives that the user sees.
+ * Totals what firms gained from initiatives: sales, joint purchases and services. The caller passes only initiatives that
+ * the user may see.
  *
- * <p>A small or finely cut total would reveal one firm's sales. Councils and advisers therefore get an initiative's sales only for whole
- * months, and only in a currency in which {@value #MIN_SELLERS} or more firms sold.
+ * <p>A small or detailed total would reveal one firm's sales. Councils and advisers therefore get an initiative's sales only
+ * for whole months, and only in a currency in which {@value #MIN_SELLERS} or more firms sold.
  */
 @Component
 public class Achievements {

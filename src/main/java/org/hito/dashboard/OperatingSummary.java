@@ -16,7 +16,10 @@ import org.hito.results.reading.Reading;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** The running year and the indicators of an initiative, as its overview shows them. */
+/**
+ * Loads the summary on the overview page of an operating initiative: the current year, its next actions and the worst
+ * indicators.
+ */
 @Component
 public class OperatingSummary {
 

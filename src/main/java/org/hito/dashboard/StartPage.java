@@ -75,7 +75,7 @@ public class StartPage {
      * The sections of the page; a null section does not apply to the user.
      *
      * @param pending without ballots, which are listed with the votes
-     * @param pendingActionCollector pending actions that are not tasks
+     * @param awaited pending actions that are not tasks
      * @param mine initiatives on whose team the user is
      * @param decided recent council decisions on these initiatives
      * @param initiatives all that the user sees, unless there are {@code moreInitiatives}

@@ -17,7 +17,10 @@ import org.hito.workflow.task.TaskSubjects;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** Declares the subjects shown for tasks that have the same name for every condition, firm, consultation and session. */
+/**
+ * Declares the beans that say which condition, firm, consultation or session a task is about, so that tasks with the same
+ * name can be told apart in the task list.
+ */
 @Configuration(proxyBeanMethods = false)
 class SubjectsOfTasks {
 

@@ -31,7 +31,7 @@ import org.hito.workflow.task.FormCommands;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 
-/** Holds a session of an advisory council, has its minutes signed, and convenes the next session. */
+/** Creates demo data for an advisory council: holds a session, has its minutes signed, and convenes the next session. */
 @Component
 @Profile("demo")
 class DemoAdvice {

@@ -9,7 +9,10 @@ import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Records the demo's anchor firms and the firms that they help to grow. The story refers to firms by name. */
+/**
+ * Creates the demo's anchor firms: large firms, each with the smaller ones that it helps to grow. The demo script refers to
+ * firms by name.
+ */
 @Component
 @Profile("demo")
 class DemoAnchors {

@@ -11,7 +11,7 @@ import org.springframework.context.annotation.Profile;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.stereotype.Component;
 
-/** An invented funder's questionnaire, and a to-do for one of its gaps. */
+/** Demo data: loads a fictional funder's questionnaire for assessing initiatives, and adds a to-do for one unmet item. */
 @Component
 @Profile("demo")
 class DemoAssessment implements DemoFeature {

@@ -32,7 +32,7 @@ import org.springframework.context.annotation.Profile;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.stereotype.Component;
 
-/** Creates the demo's bodies and their seats. */
+/** Creates the demo's councils and committees with their seats. */
 @Component
 @Profile("demo")
 class DemoBodies {

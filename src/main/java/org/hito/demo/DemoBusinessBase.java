@@ -22,7 +22,10 @@ import org.springframework.core.io.ByteArrayResource;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.JsonNodeFactory;
 
-/** Two invented extracts of the mercantile register. In the second, one participant's registration is cancelled. */
+/**
+ * Demo data: imports two fictional extracts of the mercantile register. In the second, one participant's registration is
+ * cancelled.
+ */
 @Component
 @Profile("demo")
 class DemoBusinessBase implements DemoFeature {

@@ -13,7 +13,7 @@ import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The firms of the operating initiative get a contact, and some also activity codes. */
+/** Demo data: adds a contact person to the firms of the operating initiative, and economic activity codes to some. */
 @Component
 @Profile("demo")
 class DemoFirmDetails implements DemoFeature {

@@ -10,8 +10,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /**
- * In an empty database, sets the clock to the story's first day while models and forms are deployed, so that they exist
- * before the story uses them.
+ * In an empty demo database, sets the clock back to the demo story's first day while process models and forms are deployed,
+ * so that they predate the demo data that use them.
  */
 @Component
 @Profile("demo")

@@ -17,7 +17,10 @@ import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The receipts and expenses of projects. Two funders pay for the laboratory, so that their statements show direct and shared expenses. */
+/**
+ * Demo data: records the receipts and expenses of projects. Two funders pay for the laboratory project, so that their
+ * statements show direct and shared expenses.
+ */
 @Component
 @Profile("demo")
 class DemoFunders implements DemoFeature {

@@ -19,7 +19,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The promoter council lists its goals, and one initiative links part of its work to them. */
+/** Demo data: creates regional goals, and links part of one initiative's work to them. */
 @Component
 @Profile("demo")
 class DemoGoals implements DemoFeature {

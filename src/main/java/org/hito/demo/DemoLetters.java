@@ -9,7 +9,7 @@ import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The secretary files a few letters. */
+/** Demo data: files a few letters as the secretary. */
 @Component
 @Profile("demo")
 class DemoLetters implements DemoFeature {

@@ -18,7 +18,7 @@ import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Creates the publication of a demo initiative, with all the metrics that its records provide at that date. */
+/** Creates a demo initiative's publication of its results, with all the metrics that its records provide at that date. */
 @Component
 @Profile("demo")
 class DemoPublication {

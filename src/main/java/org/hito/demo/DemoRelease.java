@@ -10,7 +10,7 @@ import org.springframework.context.annotation.Profile;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.stereotype.Component;
 
-/** The first release of the demonstration, which adds one request type to the standard models. */
+/** The demo's initial set of process models and forms, which adds a travel request to the standard ones. */
 @Component
 @Profile("demo")
 class DemoRelease implements InitialModels {

@@ -8,7 +8,7 @@ import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The director comments on an initiative for the management report. */
+/** Demo data: adds a director's comment on an initiative to the management report. */
 @Component
 @Profile("demo")
 class DemoReportComments implements DemoFeature {

@@ -14,7 +14,7 @@ import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The professional asks for a trip, and the director approves it. */
+/** Demo data: a team member submits a travel request, and the director approves it. */
 @Component
 @Profile("demo")
 class DemoRequests implements DemoFeature {

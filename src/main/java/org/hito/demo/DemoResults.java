@@ -22,7 +22,10 @@ import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Defines and measures the indicators of the operating initiative. The council changes the baseline of one of them. */
+/**
+ * Demo data: defines and measures the indicators of the operating initiative. The council changes the baseline of one of
+ * them.
+ */
 @Component
 @Profile("demo")
 class DemoResults {

@@ -18,7 +18,7 @@ import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The team records contacts, visits and calls, and discusses a monthly to-do. */
+/** Demo data: the team records contacts, visits and calls, and discusses a monthly to-do. */
 @Component
 @Profile("demo")
 class DemoTeamwork implements DemoFeature {

@@ -17,7 +17,10 @@ import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A need is referred to a bank, firms join the directory, and one of them makes a sale through it. */
+/**
+ * Demo data: a firm's need is referred to a bank, firms join the directory of offers, and one of them makes a sale through
+ * it.
+ */
 @Component
 @Profile("demo")
 class DemoTrade implements DemoFeature {

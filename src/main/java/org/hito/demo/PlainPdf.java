@@ -2,7 +2,7 @@ package org.hito.demo;
 
 import java.nio.charset.StandardCharsets;
 
-/** A one-page PDF with a title, so that evidence of the demonstration can be opened. */
+/** Generates a one-page PDF with only a title, as a placeholder for the demo's evidence files. */
 final class PlainPdf {
 
     private PlainPdf() {}

@@ -2,7 +2,10 @@ package org.hito.document;
 
 import java.time.Instant;
 
-/** A kind of frozen dossier or decision that contains files. Its readers can still open such a file after its withdrawal. */
+/**
+ * Checks whether a file is part of a submitted dossier or a decision, which can no longer change. Their readers can still
+ * open such a file after it is withdrawn.
+ */
 public interface FrozenFiles {
 
     /** Whether something that was frozen or decided no later than {@code until} contains the file. */

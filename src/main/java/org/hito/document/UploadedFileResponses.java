@@ -8,7 +8,10 @@ import org.springdoc.core.customizers.GlobalOperationCustomizer;
 import org.springframework.stereotype.Component;
 import org.springframework.web.method.HandlerMethod;
 
-/** Lists the content types of {@link ReturnsUploadedFile} handlers in the OpenAPI document. */
+/**
+ * Adds the possible content types of file download endpoints (those marked {@link ReturnsUploadedFile}) to the OpenAPI
+ * document.
+ */
 @Component
 class UploadedFileResponses implements GlobalOperationCustomizer {
 

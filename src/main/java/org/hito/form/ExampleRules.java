@@ -5,7 +5,10 @@ import com.google.re2j.PatternSyntaxException;
 import java.util.function.Consumer;
 import tools.jackson.databind.JsonNode;
 
-/** Checks that a field's default value and the example for its pattern pass the field's own validation. */
+/**
+ * Checks, in a form definition, that a field's default value and the sample value for its regular expression pass the
+ * field's own validation.
+ */
 final class ExampleRules {
     private ExampleRules() {}
 

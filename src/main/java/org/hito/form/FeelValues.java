@@ -7,7 +7,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** Converts JSON to the plain Java values that FEEL accepts. */
+/** Converts JSON to the plain Java values that FEEL, Camunda's expression language, accepts. */
 final class FeelValues {
     private FeelValues() {}
 

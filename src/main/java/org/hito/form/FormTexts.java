@@ -2,7 +2,7 @@ package org.hito.form;
 
 import java.util.Optional;
 
-/** Texts of forms in another language, by the keys that {@code src/docs/reference/forms.md} states. */
+/** Looks up translations of a form's texts, by the keys documented in {@code src/docs/reference/forms.md}. */
 @FunctionalInterface
 public interface FormTexts {
     Optional<String> text(String key);

@@ -7,7 +7,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a grid shows besides its fields.
+ * The extra data shown with an editable table in a form: an assessment of each row, such as whether it is eligible, and the
+ * result of a spreadsheet import.
  *
  * @param verdicts by row index; a row that is not assessed has none
  * @param report the result of the import in this request, if there was one

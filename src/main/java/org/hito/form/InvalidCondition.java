@@ -1,6 +1,6 @@
 package org.hito.form;
 
-/** A field's condition is outside the supported part of FEEL. */
+/** Thrown if the expression that hides a form field uses unsupported parts of FEEL, Camunda's expression language. */
 final class InvalidCondition extends IllegalArgumentException {
 
     private static final long serialVersionUID = 1L;

@@ -5,8 +5,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Collects the answers of one nesting level during validation. Hide conditions also see rejected answers of the right type,
- * so that one mistake does not hide the fields that depend on it.
+ * Collects the answers of one form, group or list row during validation. Conditions that hide fields also see invalid
+ * answers of the right type, so that one mistake does not hide the fields that depend on it.
  */
 final class LevelAnswers {
     private final ObjectNode valid = JsonNodeFactory.instance.objectNode();

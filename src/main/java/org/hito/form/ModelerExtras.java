@@ -8,7 +8,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Removes or rewrites the harmless extras that Camunda Modeler saves, before a form is checked. */
+/** Removes or rewrites harmless extra attributes that Camunda Modeler saves in a form's JSON, before the form is validated. */
 final class ModelerExtras {
 
     /** Hito adds its own buttons and spacing. */

@@ -8,7 +8,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A button of the page that changes what is shown: add or remove a row, detach a document, or just show again. */
+/** A pressed form button that edits the form without submitting it: add or remove a row, detach a document, or refresh. */
 record RowAction(String verb, String path, String argument) {
     private static final Pattern ADD = Pattern.compile("add:([\\w.\\[\\]]{1,300})");
     private static final Pattern REMOVE = Pattern.compile("remove:([\\w.\\[\\]]{1,300})\\[(\\d{1,3})]");

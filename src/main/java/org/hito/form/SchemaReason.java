@@ -5,7 +5,7 @@ import java.util.Locale;
 import org.hito.platform.MessageBundles;
 import org.springframework.context.MessageSourceResolvable;
 
-/** Why a form cannot be used, as a message of {@link #BUNDLE}. */
+/** A localisable message, from {@link #BUNDLE}, that says why a form definition is invalid. */
 public record SchemaReason(String key, List<Object> arguments) implements MessageSourceResolvable {
 
     public static final String BUNDLE = "i18n/form";

@@ -15,7 +15,10 @@ import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Adds the seat's holder to older recusal entries, which name only the seat. The holder is read from the round's roll. */
+/**
+ * Completes, for display, older audit entries about a recusal (exclusion from a vote for a conflict of interest). They name
+ * only the council seat, so its holder is looked up in that vote's list of voters.
+ */
 @Component
 class RecusedHolderResolver {
 

@@ -8,7 +8,10 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.Milestone;
 import org.hito.initiative.Phase;
 
-/** Finds the lifecycle steps that an initiative had completed before it was imported, and that no token therefore passed. */
+/**
+ * Finds the BPMN steps that an initiative had completed before it was imported into Hito, and that the engine therefore
+ * never ran.
+ */
 final class StepsBeforeImport {
 
     private static final String LAUNCH = "UserTask_RecordLaunch";

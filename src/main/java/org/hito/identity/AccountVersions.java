@@ -6,7 +6,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** The state behind the ETag of an account. It counts saves, so a new password changes the tag without being part of it. */
+/**
+ * Supplies the value from which a user account's ETag is computed. It is the row's version number, so a new password changes
+ * the ETag without being part of it.
+ */
 @Component
 class AccountVersions {
 

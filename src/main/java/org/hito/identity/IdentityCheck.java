@@ -4,7 +4,8 @@ import java.io.Serializable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a signed-in person has just proved their identity again, before a binding action.
+ * The method (password, passkey or identity provider) with which a signed-in user has just re-authenticated before a
+ * sensitive action.
  *
  * @param provider its display name, or null for the other methods
  */

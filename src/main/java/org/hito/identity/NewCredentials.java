@@ -12,8 +12,8 @@ import org.hito.platform.CurrentUser;
 import org.springframework.stereotype.Component;
 
 /**
- * Guards the adding of a passkey or an external account. Either can later sign minutes, so access to a mailbox must not
- * be enough to add one. The owner is notified of each by mail.
+ * Requires a recent proof of identity before a user adds a passkey or links an external account, and notifies the user by
+ * mail. Either can later sign council minutes, so access to the user's mailbox alone must not be enough.
  */
 @Component
 public class NewCredentials {

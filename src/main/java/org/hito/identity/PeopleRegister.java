@@ -19,7 +19,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Creates and changes accounts. The calling command checks the permission. */
+/** Creates and changes user accounts. The calling command checks the permission. */
 @Component
 public class PeopleRegister {
 

@@ -2,5 +2,8 @@ package org.hito.identity;
 
 import java.util.UUID;
 
-/** The subject of commands on an account. It is not loaded, so that a user without permission cannot learn whether it exists. */
+/**
+ * The id of the user account that a command acts on. The account is not loaded, so that a user without permission cannot
+ * learn whether it exists.
+ */
 public record PersonId(UUID value) {}

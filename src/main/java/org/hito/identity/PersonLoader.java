@@ -5,7 +5,7 @@ import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.springframework.stereotype.Component;
 
-/** Reads the subject of commands on an account, and shows the account in their API responses. */
+/** Resolves the user account that a command acts on, and shows the account in the command's API response. */
 @Component
 class PersonLoader implements SubjectLoader<PersonId>, ApiView<PersonId, PeopleDirectory.Detail> {
 

@@ -9,7 +9,10 @@ import org.hito.audit.AuditLog;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Validates and stores service accounts. The calling command checks the permission and provides the transaction. */
+/**
+ * Validates and stores service accounts, with which other systems call the API. The calling command checks the permission
+ * and provides the transaction.
+ */
 @Component
 class ServiceAccountRegister {
 

@@ -5,7 +5,8 @@ import java.util.Optional;
 import org.hito.platform.WorkingDays;
 
 /**
- * Splits the postponement of a date into three parts, in working days.
+ * Splits the postponement of a milestone or plan action into working days: the delay so far, the further delay that is
+ * forecast, and the days added on top.
  *
  * @param existing the delay until today, as every list shows it
  * @param forecast the further delay that the remaining work is expected to cause

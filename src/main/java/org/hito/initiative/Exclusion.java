@@ -1,6 +1,6 @@
 package org.hito.initiative;
 
-/** Why a closed initiative does not count. */
+/** Why an initiative is left out of reports: it was entered by mistake (annulled), or it was only a trial. */
 public enum Exclusion {
     /** It was entered by mistake. It leaves all lists and reports. */
     ANNULLED,

@@ -11,7 +11,10 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.springframework.stereotype.Component;
 
-/** Writes an initiative's deciding and advisory bodies to the audit log, and compares the stored values with it. */
+/**
+ * Adds the ids of an initiative's deciding and advisory councils to audit entries, and compares the stored ids with the
+ * audit log to detect tampering.
+ */
 @Component
 public class InitiativeBodies implements RecordDeclaration {
 

@@ -9,7 +9,7 @@ import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
 import org.springframework.web.util.UriComponentsBuilder;
 
 /**
- * The options of an initiative filter.
+ * The options of a drop-down list that filters a page by initiative.
  *
  * @param options all initiatives, by name; if there are too many, only the search results and the selected one
  * @param many whether there are too many for a list, so that the user must search first

@@ -5,7 +5,7 @@ import java.util.UUID;
 import org.hito.annulment.DependentRecords;
 import org.hito.annulment.DependentRecords.Dependent;
 
-/** A module's decisions or money, which prevent the annulment of their initiative. */
+/** Lists one module's records, such as decisions or money, that prevent an initiative from being annulled as a mistaken entry. */
 public interface InitiativeDependents {
 
     /** At most {@link DependentRecords#MAX_LISTED} records, for the initiative's director. */

@@ -4,7 +4,7 @@ import org.hito.audit.record.LiveTable;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 
-/** The live tables of initiatives and their milestones. */
+/** Defines the live tables (data feeds for Excel and Power BI) of initiatives and their milestones. */
 public final class InitiativeLiveTables {
 
     /** {@link Initiative#late} for the milestone {@code it} of the initiative {@code i}. */

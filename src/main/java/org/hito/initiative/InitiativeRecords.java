@@ -10,7 +10,7 @@ import org.hito.audit.record.RecordType;
 import org.hito.identity.People;
 import org.springframework.stereotype.Component;
 
-/** Declares initiatives. */
+/** Declares the record type (entity metadata) for initiatives. */
 @Component
 class InitiativeRecords implements RecordDeclaration {
 

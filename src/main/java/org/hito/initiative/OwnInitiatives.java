@@ -8,8 +8,8 @@ import org.hito.form.FormOption;
 import org.springframework.stereotype.Component;
 
 /**
- * The subject of a command whose form has a field for the initiative: the initiatives that the current user can choose
- * from. If the request names an initiative, it is the only one.
+ * The initiatives that the current user can choose from in a form that asks for one. If the request already names an
+ * initiative, it is the only one.
  */
 public record OwnInitiatives(List<Initiative> all) {
 

@@ -6,8 +6,9 @@ import java.util.function.Predicate;
 import org.hito.initiative.SectionPage.Reader;
 
 /**
- * A part that a module contributes to a {@link SectionPage}, declared as a bean. The page shows it folded, and loads it from its URL when the
- * reader unfolds it. That URL shows the page with this part open, so a part has its own handler, access check, parameters and export.
+ * A collapsible panel that a module adds to an initiative's page ({@link SectionPage}), declared as a bean. It is loaded
+ * from its own URL when the reader expands it. That URL shows the page with this panel open, so a panel has its own handler,
+ * access check, parameters and export.
  *
  * @param host what follows {@code /initiatives/<id>} in the path of the page that shows the part
  */

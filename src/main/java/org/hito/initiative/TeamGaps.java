@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Finds teams that lack somebody, and memberships that no longer match their accounts. */
+/** Finds teams that lack a member, and memberships that no longer match their accounts. */
 @Component
 public class TeamGaps {
 

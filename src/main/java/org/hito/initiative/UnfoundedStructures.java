@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Reports the bodies and posts that phase III designed but that are not founded yet. Implemented by the module that founds
- * them.
+ * Lists the councils and posts that were planned for an initiative in phase III but have not been created yet. Implemented
+ * by the module that creates them.
  */
 public interface UnfoundedStructures {
 

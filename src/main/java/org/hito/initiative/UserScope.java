@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 
-/** The current user's access in one statement of a search or a live table, and the parameters of that statement. */
+/** Builds the SQL conditions and parameters that limit a search or a table export to what the current user may see. */
 public final class UserScope implements SearchScope {
 
     /** Up to this many initiatives are listed by id, so that a common word reads no rows of other initiatives. */

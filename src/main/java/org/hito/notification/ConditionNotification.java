@@ -18,8 +18,8 @@ import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
 /**
- * Notifies a condition's owner and the team when the condition is nearly due or has lapsed. The chair is also notified of a
- * lapse.
+ * Notifies the owner of a condition (an obligation attached to a council's approval) and the team when it is nearly due or
+ * has lapsed. The chair is also notified of a lapse.
  */
 @Component
 class ConditionNotification implements NotificationKind {

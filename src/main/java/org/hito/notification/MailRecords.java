@@ -5,7 +5,7 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.springframework.stereotype.Component;
 
-/** Declares outgoing mail. */
+/** Declares the record type and audit events of outgoing mail. */
 @Component
 class MailRecords implements RecordDeclaration {
 

@@ -7,7 +7,7 @@ import java.util.UUID;
 /**
  * A kind of notification, for which each user chooses a frequency. To add one, implement this interface, listen to the event
  * with a plain {@code @EventListener} and put it into the {@link Outbox}. Then add the texts that {@link NotificationContent} describes,
- * and {@code NotificationKind.<name>}.
+ * and {@code NoticeKind.<name>}.
  */
 public interface NotificationKind {
 

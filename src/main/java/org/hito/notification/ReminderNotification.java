@@ -12,7 +12,10 @@ import org.hito.workflow.task.Reminders;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
-/** A reminder from one of the chamber's models. It is dropped if its task is completed before the mail is written. */
+/**
+ * Mails a reminder that one of the chamber's process models has triggered. It is dropped if its task is completed before the
+ * mail is written.
+ */
 @Component
 class ReminderNotification implements NotificationKind {
 

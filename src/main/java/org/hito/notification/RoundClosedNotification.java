@@ -19,7 +19,7 @@ import org.springframework.context.event.EventListener;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Notifies a body's members and the initiative's team when a round is decided, adjourned or lapses. */
+/** Notifies a council's members and the initiative's team when a voting round is decided, adjourned or lapses. */
 @Component
 class RoundClosedNotification implements NotificationKind {
 

@@ -78,7 +78,7 @@ class SignedMinutesNotification implements NotificationKind {
         return minutes(outboxEvent).map(it -> news(it, outboxEvent));
     }
 
-    /** Somebody who has left the body or the team since the mail was written gets no file. */
+    /** A recipient who has left the body or the team since the mail was written gets no file. */
     @Override
     public List<Attachment> attachments(OutboxEvent outboxEvent, UUID recipient) {
         return minutes(outboxEvent)

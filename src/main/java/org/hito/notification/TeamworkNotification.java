@@ -12,7 +12,10 @@ import org.hito.workflow.teamwork.ColleaguesAddressed;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
-/** To-dos, mentions and changes of the team. Somebody who leaves the team before the mail is written does not get it. */
+/**
+ * Notifications of to-dos, mentions and team changes. A person who leaves the team before the mail is written does not get
+ * it.
+ */
 @Component
 class TeamworkNotification implements NotificationKind {
 

@@ -6,8 +6,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether the current user may do something now, and the error to report if not. A command's button, its {@code may} entry and
- * the command itself all use the same permission, so they cannot disagree.
+ * Whether the current user may do something now, and the error to report if not. A command, its button and its entry in the
+ * API's {@code may} list of allowed actions all use the same permission, so they cannot disagree.
  */
 public final class Permission {
 

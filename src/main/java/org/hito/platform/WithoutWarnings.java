@@ -7,8 +7,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a response record that never gets {@link ApiWarning}s. A release described it as a map of one value type, so clients that were
- * generated then cannot read a list in it.
+ * Marks a response record to which no {@link ApiWarning}s are added. An earlier API version described it as a map with one
+ * value type, so clients generated from that version could not read a list of warnings in it.
  */
 @Documented
 @Target(ElementType.TYPE)

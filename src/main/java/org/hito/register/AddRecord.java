@@ -13,8 +13,9 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Adds a record to its register, with the register's form, permission and rules. Extend it, with a {@code CommandRoute}, where
- * {@link Register#addCommand} does not fit.
+ * The base command that adds a record to a {@link Register} (a declared record type with generated pages), with the
+ * register's form, permission and rules. Extend it, with a {@code CommandRoute}, where {@link Register#addCommand} does not
+ * fit.
  *
  * @param <S> what the record is added to, such as an initiative
  */

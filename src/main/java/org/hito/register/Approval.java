@@ -4,7 +4,10 @@ import java.util.Optional;
 import java.util.UUID;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Sends some changes of a record to the council. Once it agrees, {@link RowCorrections#correctApproved} or {@link RowCorrections#annulApproved} applies them. */
+/**
+ * A hook for record types in which some corrections and annulments need the council's approval. It submits them to the
+ * council; once that agrees, {@link RowCorrections#correctApproved} or {@link RowCorrections#annulApproved} applies them.
+ */
 public interface Approval {
 
     /** Removes the values that need approval from the columns, and asks the council about them. Empty if there are none. */

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Changes a record of a register in a form of its own, for a normal next step such as an outcome. It asks for no reason, and logs the
- * whole record under its own event. Mistakes need no such command, because every register corrects them.
+ * The base command for a routine update of a {@link Register} record, such as entering an outcome, in a form of its own.
+ * Unlike the built-in correction of mistakes, it needs no reason. It logs the whole record under its own audit event.
  */
 public abstract class EditRecord<T extends Record> implements FormCommand<T, T>, Edit<T>, SubjectLoader<T> {
 

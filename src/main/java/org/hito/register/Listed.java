@@ -7,8 +7,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Makes a component a column of its register's list and export. Its type decides the rest: texts are searched, constants and the first
- * date get a filter, and money is summed. {@link Register#column} changes a column further.
+ * Marks a record component as a column of the list page and export that a {@link Register} generates. Its type decides the
+ * rest: texts are searched, enum constants and the first date get a filter, and money is summed. {@link Register#column}
+ * customises a column further.
  */
 @Documented
 @Target(ElementType.RECORD_COMPONENT)

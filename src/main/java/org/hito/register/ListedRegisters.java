@@ -7,7 +7,7 @@ import org.hito.platform.list.ListedRecords;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Reports to list pages which of their records can be corrected and annulled. Only the team and auditors get the links. */
+/** Decides whether a list page shows links to correct and annul its records. Only the initiative's team and auditors get them. */
 @Component
 class ListedRegisters implements ListedRecords {
 

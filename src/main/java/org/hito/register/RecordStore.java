@@ -27,7 +27,10 @@ import tools.jackson.databind.node.BooleanNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Reads and writes the records of one register. Each write adds its audit entry. */
+/**
+ * Reads and writes the records of one {@link Register} (a declared record type with generated storage). Each write adds its
+ * audit entry.
+ */
 public final class RecordStore<T extends Record> {
 
     /** The services that all stores share. */

@@ -8,7 +8,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseBody;
 
-/** Serves the GET routes of one register in the REST API. */
+/** Serves the generated REST endpoints that list and read the records of one {@link Register} (a declared record type). */
 record RegisterApi<T extends Record>(Register<T> register) {
 
     @ResponseBody

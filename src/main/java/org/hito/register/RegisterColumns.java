@@ -20,7 +20,7 @@ import org.hito.platform.list.SqlSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 
-/** Derives the list of a register from the {@link Listed} components of its record. */
+/** Derives the columns of a generated list page from the record components annotated with {@link Listed}. */
 final class RegisterColumns<T extends Record> {
 
     private final List<RecordField> fields;

@@ -11,7 +11,7 @@ import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.http.HttpStatus;
 import org.springframework.jdbc.support.JdbcUtils;
 
-/** The command of {@link Register#addCommand}, which adds a record to the list of an initiative. */
+/** The command that {@link Register#addCommand} generates. It shows a form and adds the entered record to an initiative. */
 final class RegisterCommand<T extends Record> extends AddRecord<Initiative, T> implements FormCommand.Generated {
 
     /** @param summary for the OpenAPI document; the others are message keys */

@@ -22,7 +22,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.PathVariable;
 
-/** Serves the list page of one register, and the page of each of its records. */
+/** Serves the generated list page and detail pages of one {@link Register} (a declared record type). */
 record RegisterPages<T extends Record>(Register<T> register, String texts, Services services) {
 
     /** The services that the pages of all registers share. */

@@ -6,7 +6,7 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.stereotype.Component;
 import org.springframework.web.bind.annotation.RequestMethod;
 
-/** Registers the GET routes of all registers at start-up. */
+/** Adds the generated GET routes of every {@link Register} (a declared record type) to Spring MVC at startup. */
 @Component
 class RegisterRoutes implements SmartInitializingSingleton {
 

@@ -7,7 +7,10 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 import org.springframework.util.function.SingletonSupplier;
 
-/** Starts the declaration of a {@link Register}, or of the {@link RowCorrections} of another record. */
+/**
+ * The factory with which modules declare a {@link Register} (a record type with generated storage, pages and API), or only
+ * the {@link RowCorrections} of a record type with its own storage.
+ */
 @Component
 public class Registers {
 

@@ -39,7 +39,10 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Loads, corrects and annuls the rows of all registers, and writes their audit entries. */
+/**
+ * Loads, corrects and annuls the database rows of every {@link Register} (a declared record type), and writes their audit
+ * entries.
+ */
 @Component
 class RowChanges {
 
@@ -144,7 +147,7 @@ class RowChanges {
         return new TaskForms.PreparedForm(blank.form(), schema, stored, stored.deepCopy(), blank.topic(), Map.of());
     }
 
-    /** The row, whoever the current user is. */
+    /** Returns the row, regardless of the current user. */
     Optional<StoredRow> stored(String name, String described, UUID id) {
         return store.find(amendments.get(name).records().table(), described, id);
     }

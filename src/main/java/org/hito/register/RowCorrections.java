@@ -402,7 +402,7 @@ public final class RowCorrections implements Correctable<StoredRow> {
         annul(stored(id).orElseThrow(), grounds);
     }
 
-    /** The row, whoever the current user is. Empty if it is annulled. */
+    /** Returns the row, regardless of the current user. Empty if it is annulled. */
     public Optional<StoredRow> stored(UUID id) {
         return changes.get().stored(name, described(), id);
     }

@@ -16,7 +16,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Maps the fields of a form to the columns of a register, in both directions. */
+/** Maps the fields of a form to the columns of a record's database table, in both directions. */
 final class RowForm {
 
     private final Map<String, String> columnsByKey = new LinkedHashMap<>();

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A row of a register.
+ * A database row of a {@link Register} (a declared record type), with the paths of its pages.
  *
  * @param owner the initiative, or null if the record belongs to none
  * @param page the page that shows it

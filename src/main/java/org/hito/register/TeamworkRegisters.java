@@ -4,7 +4,10 @@ import org.hito.workflow.teamwork.TeamworkCorrections;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** The registers of to-dos and comments. They are declared here because this module depends on theirs. */
+/**
+ * Declares how to-dos and comments are corrected and annulled. The beans are here because this module depends on the
+ * teamwork module.
+ */
 @Configuration(proxyBeanMethods = false)
 class TeamworkRegisters {
 

@@ -5,7 +5,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of a chamber's own process. Its id is the business key of the process instance.
+ * One run of a process that the chamber has modelled itself, such as the approval of a sponsorship. Its id is the business
+ * key of the process instance.
  *
  * @param type the id of the process
  * @param definition the version of the process; a request is never migrated

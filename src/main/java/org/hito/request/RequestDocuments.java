@@ -28,7 +28,10 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Stores the documents of the votes on requests, and supplies them to meeting packs and proofs. */
+/**
+ * Stores the frozen form answers with which requests were submitted to the council, and supplies them to meeting packs and
+ * to the files that auditors verify offline.
+ */
 @Component
 class RequestDocuments implements FrozenDocuments, FrozenDocumentRenderer, FrozenFiles, FinalDecisions {
 

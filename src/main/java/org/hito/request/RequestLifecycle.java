@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
-/** Keeps a request in step with its process and its initiative. */
+/** Updates the status of a {@link Request} (a run of a chamber-defined process) when its process or its initiative changes. */
 @Component
 class RequestLifecycle {
 

@@ -17,7 +17,10 @@ import org.hito.workflow.region.RequestModel;
 import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;
 
-/** Declares requests, and the documents in which they were put to the council. */
+/**
+ * Declares the record types for requests (runs of chamber-defined processes) and for the documents with which they were
+ * submitted to the council.
+ */
 @Component
 class RequestRecords implements RecordDeclaration {
 

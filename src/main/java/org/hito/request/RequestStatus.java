@@ -1,6 +1,6 @@
 package org.hito.request;
 
-/** The status of a request. */
+/** The status of a {@link Request}, which is one run of a chamber-defined process. */
 public enum RequestStatus {
     OPEN,
     ENDED,

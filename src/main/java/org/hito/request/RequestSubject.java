@@ -5,7 +5,7 @@ import org.hito.form.FormField;
 import org.hito.form.FormSchema;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Names a request after the first text of its start form. */
+/** Derives the title of a {@link Request} (a run of a chamber-defined process) from the first text in its start form. */
 final class RequestSubject {
 
     private static final int MAX_LENGTH = 120;

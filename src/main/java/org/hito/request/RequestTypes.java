@@ -27,7 +27,10 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The processes of the active release that the current user may start. */
+/**
+ * Lists the kinds of request that the current user may start. Each is a chamber-defined process in the active release of the
+ * models.
+ */
 @Component
 public class RequestTypes {
 

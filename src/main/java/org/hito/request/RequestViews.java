@@ -20,7 +20,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Shows requests to the current user. The council reads only what was put to it. */
+/**
+ * Builds the list and detail views of requests (runs of chamber-defined processes) for the current user. Council members see
+ * only what was submitted to them.
+ */
 @Component
 public class RequestViews implements ApiView<Request, RequestViews.RequestDetail> {
 

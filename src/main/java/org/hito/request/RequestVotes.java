@@ -10,7 +10,7 @@ import org.hito.document.DocumentView;
 import org.hito.initiative.document.ReadGrant;
 import org.springframework.stereotype.Component;
 
-/** The votes of the council on a request, and who may read what it was shown. */
+/** Loads the council's votes on a {@link Request}, and decides who may read the documents submitted for them. */
 @Component
 class RequestVotes implements ReadGrant {
 

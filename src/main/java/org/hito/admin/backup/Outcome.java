@@ -1,7 +1,7 @@
 package org.hito.admin.backup;
 
 /**
- * The result of a check or a restore that ran to its end.
+ * The result of verifying or restoring a backup, if the operation ran to its end.
  *
  * @param verified false if the data have problems, which the message lists
  */

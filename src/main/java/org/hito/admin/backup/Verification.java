@@ -62,7 +62,7 @@ final class Verification {
                     .map(Verification::sentence)
                     .forEach(problems::add);
         } catch (RuntimeException e) {
-            // whoever restores after a disaster needs the data even then
+            // a restore after a disaster must deliver the data even if this comparison fails
             LOG.error("The restored records could not be compared with the audit log", e);
             problems.add("The records could not be compared with the audit log (%s); the log of this run says why."
                     .formatted(NestedExceptionUtils.getMostSpecificCause(e)

@@ -8,7 +8,10 @@ import org.hito.spreadsheet.mapping.ColumnChoice;
 import org.hito.spreadsheet.table.Sheet;
 import org.jspecify.annotations.Nullable;
 
-/** Judges the columns of mail addresses by their cells, because a form's export has one that only says "anonymous". */
+/**
+ * Finds the email column of an uploaded spreadsheet by looking at its cells. The heading is not enough: the export of an
+ * online form can have an email column that only says "anonymous".
+ */
 final class AddressColumns {
 
     private static final String EMAIL = PersonField.EMAIL.name();

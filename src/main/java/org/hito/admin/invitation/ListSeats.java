@@ -11,7 +11,7 @@ import org.hito.platform.NameNormaliser;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 
-/** Matches the seats that a list of people names with the vacant council seats. Each seat is given out once. */
+/** Matches the council seats named in an uploaded list of people with the vacant seats. Each seat is assigned only once. */
 final class ListSeats {
 
     private final List<SeatsToFill.VacantSeat> vacant;

@@ -31,7 +31,7 @@ import org.springframework.http.HttpStatus;
 @Irreversible("confirm.erase")
 public class ErasePerson implements InputCommand<PersonView, ErasePerson.Reason, None>, SubjectLoader<PersonView> {
 
-    /** @param erasureReason the legal basis; by default the person's own request */
+    /** @param ground the legal basis; by default the person's own request */
     public record Reason(@Schema(implementation = ErasureReason.class) @Nullable String ground) {}
 
     private final PersonErasure accounts;

@@ -8,7 +8,10 @@ import org.hito.identity.DemoProfile;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.stereotype.Component;
 
-/** Checks that a real installation is set up to make backups and to send its checkpoints somewhere else. */
+/**
+ * Warns if an installation, other than a demo, makes no backups or does not copy the audit log's signed checkpoints off the
+ * server.
+ */
 @Component
 class DataSafety {
 

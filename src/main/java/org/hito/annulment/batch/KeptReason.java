@@ -2,7 +2,7 @@ package org.hito.annulment.batch;
 
 /** Why a record stays although its import is annulled. */
 public enum KeptReason {
-    /** Somebody has corrected it since. */
+    /** The record has been corrected since. */
     CHANGED,
     /** Other records depend on it. */
     USED,

@@ -13,7 +13,7 @@ import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Gives the layout the links that correct and annul the record of the current page. */
+/** Supplies the page layout with the "correct" and "annul" links for the record that the current page shows. */
 @Component
 public class RecordActions {
 

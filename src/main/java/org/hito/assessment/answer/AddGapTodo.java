@@ -25,7 +25,7 @@ import org.springframework.http.HttpStatus;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A team member turns an item into an ordinary to-do, unless the item already has an open one. */
+/** A team member creates a to-do for an item of an assessment questionnaire, unless the item already has an open one. */
 @CommandRoute(
         name = "add-gap-todo",
         summary = "Turn an item of an assessment into a to-do",

@@ -26,7 +26,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Writes values, calculations and cited records in the reader's language. */
+/** Formats the values, calculations and cited records of an assessment's answers in the user's language. */
 @Component
 class AnswerTexts {
 

@@ -9,7 +9,7 @@ import org.hito.assessment.questionnaire.Questionnaire;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answer to one item, in the reader's language.
+ * The answer to one item of an assessment questionnaire, in the user's language.
  *
  * @param calculation the table, the filters and the measure in words; empty if the item reads no records
  * @param warning why the item was not calculated, or that one of its records differs from the audit log

@@ -26,7 +26,10 @@ import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Answers questionnaires for the team of an initiative and for auditors. Other readers see too few of the records. */
+/**
+ * Computes an initiative's answers to an assessment questionnaire from its records. Only its team and auditors may see them,
+ * because other users may read too few of the records.
+ */
 @Component
 public class Assessor {
 

@@ -7,7 +7,7 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.springframework.stereotype.Component;
 
-/** Declares the links between items and their to-dos. */
+/** Declares the record type that links items of an assessment questionnaire to their to-dos. */
 @Component
 class GapRecords implements RecordDeclaration {
 

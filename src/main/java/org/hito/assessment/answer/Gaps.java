@@ -9,7 +9,7 @@ import org.hito.workflow.teamwork.Todo;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Stores which to-do belongs to which item. */
+/** SQL access to the links between items of an assessment questionnaire and the to-dos created for them. */
 @Component
 class Gaps {
 

@@ -3,7 +3,7 @@ package org.hito.assessment.questionnaire;
 import java.util.List;
 import org.hito.platform.InvalidData;
 
-/** A questionnaire file with all its errors. */
+/** Thrown when a questionnaire file is invalid. It lists all the errors. */
 public class InvalidQuestionnaire extends InvalidData {
 
     InvalidQuestionnaire(List<Error> errors) {

@@ -3,7 +3,7 @@ package org.hito.assessment.questionnaire;
 import java.util.Set;
 import org.hito.audit.record.LiveColumn.Type;
 
-/** How an item turns its records into a number. */
+/** How a questionnaire item computes a number from the records that it selects. */
 public enum ItemMeasure {
     COUNT(),
     DISTINCT(Type.values()),

@@ -17,7 +17,7 @@ import org.hito.assessment.questionnaire.YamlFile.Value;
 import org.hito.audit.record.LiveColumn.Type;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the table, the filters and the measure of one item. */
+/** Parses the query of one questionnaire item: its table, its filters and the measure to compute. */
 final class QueryParser {
 
     private static final int MAX_OPERANDS = 50;

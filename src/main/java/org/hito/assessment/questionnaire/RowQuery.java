@@ -18,7 +18,8 @@ import org.hito.platform.SearchPatterns;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects the records of an item from the rows of a table, and measures them. The value depends only on the records that it cites.
+ * The query of a questionnaire item: it selects rows of a table and computes a number from them. The number depends only on
+ * the records that the answer cites.
  *
  * @param where selects the records to cite
  * @param matching selects those of them that count

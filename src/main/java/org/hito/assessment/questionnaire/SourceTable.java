@@ -10,7 +10,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSourceResolvable;
 import org.springframework.util.comparator.Comparators;
 
-/** A live table as questionnaires use it. It has no label columns, because a result must not depend on the reader's language. */
+/**
+ * A live table (a flat reporting table) that questionnaires can query. It has no translated label columns, because a result
+ * must not depend on the user's language.
+ */
 public record SourceTable(String name, Map<String, Column> columns) {
 
     public static final String CURRENCY = "currency";

@@ -24,7 +24,7 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.multipart.MultipartFile;
 
-/** Administrators load questionnaires. They and auditors read the files. */
+/** The REST endpoints for questionnaire files. Administrators upload them; administrators and auditors read them. */
 @RestController
 class QuestionnaireApi {
 

@@ -4,7 +4,7 @@ import java.util.List;
 import org.hito.workflow.engine.ProcessStatistics.Count;
 import org.jspecify.annotations.Nullable;
 
-/** How much of a statistic its reader may see. */
+/** How precisely a user may see process statistics: exactly, or anonymised by rounding and by withholding small counts. */
 public enum Disclosure {
     /** For those who may open every case that was counted. */
     EXACT,

@@ -10,7 +10,10 @@ import org.hito.history.AuditDerivedLists;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Detects red flags that are missing from the stored list, from which the database owner could delete them. */
+/**
+ * Detects red flags (audit entries that auditors should examine) that are missing from the stored list. The list is an
+ * ordinary table, so the database owner could delete rows from it.
+ */
 @Component
 class HiddenRedFlags implements RecordDeclaration, AuditDerivedLists {
 

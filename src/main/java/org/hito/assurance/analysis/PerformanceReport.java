@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a process performs.
+ * The statistics of a process: the duration and on-time rate of each step, and how often each path is taken.
  *
  * @param community whether all initiatives are counted, or only the reader's own
  * @param anonymous whether small counts are withheld and the others rounded

@@ -2,7 +2,7 @@ package org.hito.assurance.finding;
 
 import org.hito.audit.record.LiveTable;
 
-/** The live table of auditors' findings, with their current owner and status. */
+/** Defines the live table (a flat table for Excel and Power BI) of auditors' findings, with their current owner and status. */
 final class FindingLiveTable {
 
     private static final String STATUS = "CASE WHEN step.act IN ('ANSWERED', 'CLOSED') THEN step.act ELSE 'OPEN' END";

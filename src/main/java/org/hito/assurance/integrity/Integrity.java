@@ -7,7 +7,7 @@ import org.hito.audit.Difference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The verdict on one audit stream and on the records that it describes.
+ * The result of an integrity check of one audit stream and of the records that it describes.
  *
  * @param chain whether the entries are as they were written
  * @param differences records and process steps that differ from the entries

@@ -28,7 +28,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Reports mismatches of the process history as differences, on the diagram and times pages that show the affected steps. */
+/**
+ * Reports where the process engine's history differs from the audit log, so that the diagram and duration pages of the
+ * affected steps show a warning.
+ */
 @Component
 public class ProcessRecords implements RecordDeclaration {
 

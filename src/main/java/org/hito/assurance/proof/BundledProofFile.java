@@ -5,7 +5,7 @@ import java.io.UncheckedIOException;
 import org.hito.platform.Sha256;
 import org.springframework.core.io.ClassPathResource;
 
-/** The static files included in every proof. */
+/** The static files included in every proof (a ZIP file that auditors verify offline). */
 enum BundledProofFile {
     README("README.txt"),
     STYLE("style.css"),

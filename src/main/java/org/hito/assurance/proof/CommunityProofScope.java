@@ -22,8 +22,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Builds the proof scope of the whole community, for auditors. Each matter gets its own page, because one page could not
- * hold all the votes.
+ * Selects the contents of a proof (a ZIP file that auditors verify offline) of all the community's records. Each council
+ * matter gets its own page, because one page could not hold all the votes.
  */
 @Component
 class CommunityProofScope {

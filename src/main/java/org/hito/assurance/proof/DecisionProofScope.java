@@ -30,7 +30,10 @@ import org.hito.platform.StateConflict;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Builds the proof scope of a decision with all its rounds, for users who can see them and have no conflict of interest. */
+/**
+ * Selects the contents of a proof (a ZIP file that auditors verify offline) of one decision with all its voting rounds. The
+ * user must be able to see the rounds and have no conflict of interest.
+ */
 @Component
 class DecisionProofScope {
 

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.hito.audit.AuditStream;
 
-/** The audit entries whose values a proof discloses. */
+/** The audit entries whose values are included in a proof (a ZIP file that auditors verify offline). */
 final class DisclosedEntries {
 
     private final Map<AuditStream, BitSet> chosen = new HashMap<>();

@@ -12,7 +12,8 @@ import org.hito.audit.AuditedValue;
 import org.hito.audit.HistoryEntry;
 
 /**
- * A report with the part of the audit log that supports it. The caller has checked that the user may read all of it.
+ * A report together with the audit entries that support it, to be exported as a proof (a ZIP file that auditors verify
+ * offline). The caller has checked that the user may read all of it.
  *
  * @param file the name of the ZIP file, without extension
  * @param notes message keys of the paragraphs that say what is and is not proved

@@ -15,7 +15,7 @@ import org.hito.creation.dossier.FrozenDossier;
 import org.hito.creation.dossier.FrozenDossiers;
 import org.springframework.stereotype.Component;
 
-/** Finds the evidence files of a matter that was put to a body. */
+/** Finds the evidence files of a matter that was submitted to a council. */
 @Component
 class FilesOfItem {
 

@@ -23,8 +23,8 @@ import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Collects the audit entries, records and documents of a proof from one database snapshot, so that concurrent commits do not
- * appear as differences.
+ * Loads the audit entries, records and documents of a proof (a ZIP file that auditors verify offline). It reads one database
+ * snapshot, so that concurrent commits do not appear as differences.
  */
 @Component
 class GatherProof {

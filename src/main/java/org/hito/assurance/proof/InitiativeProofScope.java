@@ -27,8 +27,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Builds the proof scope of an initiative's whole history, for its team and auditors. Council members get the proof of each
- * decision instead.
+ * Selects the contents of a proof (a ZIP file that auditors verify offline) of an initiative's whole history, for its team
+ * and auditors. Council members get the proof of each decision instead.
  */
 @Component
 class InitiativeProofScope {

@@ -4,7 +4,10 @@ import java.util.UUID;
 import org.hito.council.round.RoundList;
 import org.springframework.stereotype.Component;
 
-/** Decides whether a round's page shows the current user a link to its proof. Templates use it as {@code @offeredProof}. */
+/**
+ * Decides whether the page of a vote shows the current user a link to its proof (a ZIP file that auditors verify offline).
+ * Templates use it as {@code @offeredProof}.
+ */
 @Component("offeredProof")
 public class OfferedProof {
 

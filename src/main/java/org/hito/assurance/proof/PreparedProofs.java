@@ -27,8 +27,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.event.TransactionalEventListener;
 
 /**
- * Prepares and stores proofs requested on a page, so that the page can show their hash before the download. Proofs are
- * written one at a time, and each is available to its requester for an hour.
+ * Prepares and stores proofs (ZIP files that auditors verify offline), so that a page can show their hash before the
+ * download. They are written one at a time, and each is available to its requester for an hour.
  */
 @Component
 public class PreparedProofs {

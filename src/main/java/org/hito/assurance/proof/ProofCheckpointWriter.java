@@ -9,7 +9,10 @@ import java.util.Set;
 import org.hito.audit.AuditStream;
 import org.hito.audit.ExportedCheckpoint;
 
-/** Adds checkpoints to a proof. Each is written once and not held in memory, because one that lists every stream is large. */
+/**
+ * Writes the audit log's signed checkpoints into a proof (a ZIP file that auditors verify offline). Each is written once and
+ * not held in memory, because one that lists every stream is large.
+ */
 final class ProofCheckpointWriter {
 
     private final ProofZip zip;

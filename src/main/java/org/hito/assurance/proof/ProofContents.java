@@ -8,7 +8,7 @@ import org.hito.audit.AuditedValue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that goes into a proof, read from one snapshot.
+ * Everything that goes into a proof (a ZIP file that auditors verify offline), read from one database snapshot.
  *
  * @param records the stored values, each with its matching audit entry
  * @param since the time of each stream's first entry; nothing earlier is recorded

@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * A matter, decided or not, as the community-wide proof lists it. Its votes are loaded only when its page is written.
+ * A council matter, decided or not, as listed in the community-wide proof (a ZIP file that auditors verify offline). Its
+ * votes are loaded only when its page is written.
  *
  * @param round the deciding round, or the last one that ended if none decided
  * @param body the body's name

@@ -24,8 +24,8 @@ import org.thymeleaf.ITemplateEngine;
 import org.thymeleaf.context.Context;
 
 /**
- * Writes the decisions of the community-wide proof, including votes that ended without a decision: a list by body and date,
- * and one page each with its votes, documents and audit entry.
+ * Writes the HTML pages on decisions for the community-wide proof (a ZIP file that auditors verify offline): a list by body
+ * and date, and one page each with its votes, documents and audit entry. Votes that ended without a decision are included.
  */
 @Component
 class ProofDecisionPages {

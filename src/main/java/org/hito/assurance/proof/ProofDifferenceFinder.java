@@ -8,7 +8,10 @@ import org.hito.audit.AuditedValue;
 import org.hito.audit.Difference;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the records in a proof that differ from their audit entries. The proof's own verifier finds the same ones. */
+/**
+ * Finds the records in a proof (a ZIP file that auditors verify offline) that differ from their audit entries. The verifier
+ * inside the ZIP finds the same ones.
+ */
 final class ProofDifferenceFinder {
 
     private static final String SEALED = "sealed";

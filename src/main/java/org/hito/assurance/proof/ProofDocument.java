@@ -6,7 +6,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A document in a proof.
+ * A document in a proof (a ZIP file that auditors verify offline).
  *
  * @param path its path in the ZIP, in characters that every file system accepts
  * @param kind its label is {@code proof.paper.<kind>}

@@ -22,7 +22,10 @@ import org.hito.platform.web.DateFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Builds a proof's list of documents, grouped by owner: initiatives and their projects, then bodies, then models. */
+/**
+ * Builds the list of documents in a proof (a ZIP file that auditors verify offline), grouped by owner: initiatives and their
+ * projects, then bodies, then models.
+ */
 @Component
 class ProofDocumentIndex {
 

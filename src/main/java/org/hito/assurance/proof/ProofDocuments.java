@@ -32,7 +32,10 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Collects a proof's dossiers, minutes and evidence files: the exact sealed bytes, and a readable copy. */
+/**
+ * Collects the dossiers, minutes and evidence files for a proof (a ZIP file that auditors verify offline): the exact bytes
+ * whose hash is in the audit log, and a readable copy.
+ */
 @Component
 class ProofDocuments {
 

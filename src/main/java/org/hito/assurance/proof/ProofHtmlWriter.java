@@ -30,7 +30,10 @@ import org.springframework.web.util.HtmlUtils;
 import org.thymeleaf.ITemplateEngine;
 import org.thymeleaf.context.Context;
 
-/** Renders the HTML pages of a proof, which are read offline: they have no scripts and no external resources. */
+/**
+ * Renders the HTML pages of a proof (a ZIP file that auditors verify offline). They have no scripts and no external
+ * resources.
+ */
 @Component
 class ProofHtmlWriter {
 

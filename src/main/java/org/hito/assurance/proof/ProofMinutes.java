@@ -5,7 +5,8 @@ import org.hito.council.minutes.Minutes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Minutes included in a proof. Their text is loaded only when it is written.
+ * Meeting minutes included in a proof (a ZIP file that auditors verify offline). Their text is loaded only when it is
+ * written.
  *
  * @param checkpoint the checkpoint as printed in the minutes, or null
  */

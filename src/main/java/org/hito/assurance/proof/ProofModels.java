@@ -16,7 +16,10 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Adds to a proof the versions of forms, process models and decision tables that were used. */
+/**
+ * Adds the versions of forms, process models and decision tables that were used to a proof (a ZIP file that auditors verify
+ * offline).
+ */
 @Component
 class ProofModels {
 

@@ -38,8 +38,9 @@ import org.thymeleaf.ITemplateEngine;
 import org.thymeleaf.context.Context;
 
 /**
- * Writes the proof of a decision sample: a list, and one folder per decision with its unpacked proof. The proofs can be
- * verified separately or together. The same sample gives the same bytes for every user.
+ * Writes the proof (a ZIP file that auditors verify offline) of a sample of decisions: a list, and one folder per decision
+ * with its unpacked proof. These can be verified separately or together. The same sample gives the same bytes for every
+ * user.
  */
 @Component
 public class ProofOfSample {

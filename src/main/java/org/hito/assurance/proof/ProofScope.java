@@ -12,7 +12,8 @@ import org.hito.council.round.Round;
 import org.hito.creation.dossier.Submission;
 
 /**
- * Defines what a proof covers, limited to what the requester may read. No permissions are checked after this.
+ * Defines what goes into a proof (a ZIP file that auditors verify offline), limited to what the requester may read. No
+ * permissions are checked after this.
  *
  * @param name the subject's stored name
  * @param file the name of the ZIP, without extension

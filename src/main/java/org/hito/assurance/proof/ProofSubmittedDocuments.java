@@ -27,8 +27,8 @@ import org.thymeleaf.context.Context;
 import org.thymeleaf.spring6.expression.ThymeleafEvaluationContext;
 
 /**
- * Adds to a proof the plans, reports and sheets that were submitted to a body: the sealed text, and a page that displays it
- * as Hito does.
+ * Adds the plans, reports and project sheets that were submitted to a council to a proof (a ZIP file that auditors verify
+ * offline). Each appears as the exact text whose hash was logged, and as a page that displays it as Hito does.
  */
 @Component
 class ProofSubmittedDocuments {

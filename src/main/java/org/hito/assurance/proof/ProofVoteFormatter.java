@@ -30,7 +30,10 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Formats rounds for the pages of a proof: the outcome or what is still possible, and who voted what. */
+/**
+ * Formats voting rounds for the pages of a proof (a ZIP file that auditors verify offline): the outcome or the outcomes
+ * still possible, and who voted what.
+ */
 @Component
 class ProofVoteFormatter {
 

@@ -13,7 +13,10 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.hito.platform.Sha256;
 
-/** Writes the ZIP of a proof, ending with a list of the files' hashes. The same files give the same bytes. */
+/**
+ * Writes the ZIP archive of a proof, which auditors verify offline, ending with a list of the files' hashes. The same files
+ * give the same bytes.
+ */
 final class ProofZip {
 
     /** A fixed timestamp, so that the ZIP is reproducible. */

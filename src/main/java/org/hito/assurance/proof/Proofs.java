@@ -8,7 +8,10 @@ import org.hito.platform.ActingUser;
 import org.hito.platform.CurrentUser;
 import org.springframework.stereotype.Component;
 
-/** Creates proofs for users who may read all of their contents. */
+/**
+ * Creates proofs: ZIP files with records, their audit entries and signed checkpoints, which auditors verify offline. The
+ * user must be allowed to read all of their contents.
+ */
 @Component
 public class Proofs {
 

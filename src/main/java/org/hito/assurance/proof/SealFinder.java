@@ -19,8 +19,8 @@ import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the audit entries that seal a proof's documents, that is, record their hashes. The first entry that seals a document
- * counts.
+ * Finds the audit entries that record the hashes of the documents in a proof (a ZIP file that auditors verify offline). The
+ * first entry that records a document's hash counts.
  */
 final class SealFinder {
 

@@ -10,7 +10,7 @@ import org.hito.audit.AuditReadFilter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Sends a proof as a download, and records the export in the audit log. */
+/** Sends a proof (a ZIP file that auditors verify offline) as an HTTP download, and records the export in the audit log. */
 @Component
 public class SendProof {
 

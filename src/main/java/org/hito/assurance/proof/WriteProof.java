@@ -22,7 +22,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Writes a proof, file by file. The format is described in {@code proof/README.txt}, which every proof includes. */
+/**
+ * Writes the files of a proof (a ZIP file that auditors verify offline), one by one. The format is described in
+ * {@code proof/README.txt}, which every proof includes.
+ */
 @Component
 class WriteProof {
 

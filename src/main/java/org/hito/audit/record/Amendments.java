@@ -19,7 +19,10 @@ import org.hito.audit.Comparison;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Builds the audit entries of corrections and annulments from the values that the record's comparisons read. */
+/**
+ * Builds the audit entries for corrections and annulments of a record, from the same values that the tamper check compares
+ * with the audit log.
+ */
 @Component
 public class Amendments {
 

@@ -27,9 +27,10 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Builds the table side of a comparison from a query whose columns are named like the fields of the audit entries. The
- * column {@code initiative}, or {@code body} if that is null, gives the audit stream; without either it is the system
- * stream. A column whose name ends in {@code :json} is parsed as JSON, and invalid JSON does not stop the comparison.
+ * Reads table rows for the tamper check that compares them with the audit log, using a query whose columns are named like
+ * the fields of the audit entries. The column {@code initiative}, or {@code body} if that is null, gives the audit stream;
+ * without either it is the system stream. A column whose name ends in {@code :json} is parsed as JSON, and invalid JSON does
+ * not stop the comparison.
  */
 @Component
 public class AuditedRows {

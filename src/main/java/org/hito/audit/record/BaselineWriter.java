@@ -10,7 +10,10 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Runs each {@link Baseline} that the audit log does not name yet. */
+/**
+ * At startup, runs each {@link Baseline} (a one-time backfill of missing audit entries) that the audit log has not recorded
+ * yet.
+ */
 @Component
 class BaselineWriter implements SmartLifecycle {
 

@@ -16,8 +16,9 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
 /**
- * What the comparisons with the audit log have found so far. Every verdict and every warning on a page, in a file or in the API
- * comes from here. While nothing is known to differ, no method reads the database.
+ * Holds the differences between database records and the audit log that the tamper checks have found so far. Every integrity
+ * verdict and warning on a page, in a file or in the API comes from here. While nothing is known to differ, no method reads
+ * the database.
  */
 @Component
 public class KnownDifferences {

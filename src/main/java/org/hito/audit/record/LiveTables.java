@@ -16,7 +16,7 @@ import org.springframework.jdbc.support.JdbcUtils;
 import org.springframework.stereotype.Component;
 import org.springframework.util.function.SingletonSupplier;
 
-/** The live tables of all record types. */
+/** The registry of the live tables (flat tables for Excel and Power BI) of all record types. */
 @Component
 public class LiveTables {
 

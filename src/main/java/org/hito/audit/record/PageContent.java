@@ -4,7 +4,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says that a page shows records whose own page is another one. Declarations for the same page are combined into one query.
+ * Declares which other records a page displays, for example in a list, so that the page can warn if one differs from the
+ * audit log. Declarations for the same page are combined into one query.
  *
  * @param kinds names of the comparisons whose differences the page warns of
  */

@@ -151,8 +151,8 @@ public final class RecordType<T> {
     // Pages, title and links
 
     /**
-     * The record's own page, such as {@code /needs/{id}}. GET routes at and below it, with or without {@code /api}, can be read as of a
-     * date. A path without {@code {id}} stands for that one route.
+     * The record's own page, such as {@code /needs/{id}}. GET routes at and below it, with or without {@code /api}, can be
+     * read as of a date. A path without {@code {id}} matches only that route.
      */
     public RecordType<T> page(String path) {
         return with(new Page(path, true));
@@ -362,7 +362,7 @@ public final class RecordType<T> {
     }
 
     private RecordType<T> amended(Amendable records, PublishedEvents published) {
-        // The link of an annulment opens only for the team, whoever read the record before.
+        // Only the team can open the link of an annulment, regardless of who could read the record before.
         return with(new Aspect.Amended(records))
                 .with(published.on("annulled", records.annulled()).visibleToTeam());
     }

@@ -20,7 +20,10 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.util.function.SingletonSupplier;
 
-/** Finds the records that a page shows besides its own, from the {@link PageContent} of all record types. */
+/**
+ * Finds the other records that a page displays, for example in lists, so that it can warn if one differs from the audit log.
+ * It uses the {@link PageContent} of all record types.
+ */
 @Component
 class RecordsOnPages {
 

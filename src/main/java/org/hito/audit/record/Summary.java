@@ -9,12 +9,13 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Records that a page shows although their own page is another one: lists, totals, the files of a project.
+ * The records that a page displays in lists, totals or file lists, so that it can warn if one differs from the audit log.
  *
  * @param histories the audit streams with all entries about these records; empty for all streams
  * @param kinds names of comparisons
  * @param shown which of their differences concern the page
- * @param compared whether the records are compared when an auditor opens the page; otherwise the last full comparison is used
+ * @param compared whether the records are compared when an auditor opens the page; otherwise the last full comparison is
+ *     used
  * @param listed ids of records that are compared one by one instead, or null
  */
 public record Summary(

@@ -4,7 +4,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a member needs to know before voting, in the reader's language and limited to what the reader may see.
+ * The briefing that a council member reads before voting on a matter, in the reader's language and limited to what the
+ * reader may see.
  *
  * @param summary amounts, gaps, risks, the advisers' opinion and the initiative's status, short enough for one page
  * @param followUp the remarks and conditions of the previous decision, in full

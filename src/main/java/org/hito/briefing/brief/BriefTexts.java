@@ -9,7 +9,10 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Messages, dates and amounts in the reader's language. */
+/**
+ * Formats the messages, dates and amounts of a voting brief (a council member's summary of a matter) in the reader's
+ * language.
+ */
 @Component
 public class BriefTexts {
 

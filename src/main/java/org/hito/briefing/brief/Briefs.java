@@ -24,7 +24,10 @@ import org.hito.dashboard.status.InitiativeHealth;
 import org.springframework.stereotype.Component;
 import tools.jackson.core.JacksonException;
 
-/** Composes the brief of an item for the current user. The page of a vote uses it as {@code @briefs}. */
+/**
+ * Composes the brief of a matter, the summary that a council member reads before voting, for the current user. The page of a
+ * vote uses it as {@code @briefs}.
+ */
 @Component("briefs")
 public class Briefs {
 

@@ -5,7 +5,10 @@ import java.util.function.Supplier;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 
-/** Applies another module's read rule to one part of a brief or pack, without rejecting the whole request. */
+/**
+ * Reads one part of a voting brief or meeting pack, and returns empty if the current user may not see it, instead of
+ * rejecting the whole request.
+ */
 public final class IfPermitted {
 
     private IfPermitted() {}

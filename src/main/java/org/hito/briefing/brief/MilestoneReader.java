@@ -29,7 +29,10 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Reads the dossier of a milestone. Only the steps that changed are rendered with their forms. */
+/**
+ * Extracts the facts for a council member's voting brief from the dossier of a milestone. Only the steps that changed are
+ * rendered with their forms.
+ */
 @Component
 class MilestoneReader implements SubmissionReader {
 

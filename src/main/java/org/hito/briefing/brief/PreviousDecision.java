@@ -16,7 +16,10 @@ import org.hito.council.round.RoundList;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** The status of the remarks and conditions of the last decision on the same matter. */
+/**
+ * Builds the sections of a council member's voting brief that show the status of the remarks and conditions from the last
+ * decision on the same matter.
+ */
 @Component
 class PreviousDecision {
 

@@ -17,7 +17,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Reads the sheet of a project at a gate. The item's own text already states the budget and the contributions. */
+/**
+ * Extracts the facts for a council member's voting brief from the sheet of a project at a gate review. The matter's own text
+ * already states the budget and the contributions.
+ */
 @Component
 class ProjectReader implements SubmissionReader {
 

@@ -11,7 +11,7 @@ import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
 import org.jspecify.annotations.Nullable;
 
-/** Extracts the facts for a brief from the frozen document of one kind of item. */
+/** Extracts the facts for a council member's voting brief from the submitted document of one kind of matter. */
 interface SubmissionReader {
 
     /**

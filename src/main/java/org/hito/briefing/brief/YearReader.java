@@ -19,7 +19,10 @@ import org.hito.operation.year.YearView;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Reads an annual plan or report. Its risks are the weak sustainability factors and the unfinished actions of a report. */
+/**
+ * Extracts the facts for a council member's voting brief from an annual plan or report. The risks that it lists are the weak
+ * sustainability factors and the unfinished actions of a report.
+ */
 @Component
 class YearReader implements SubmissionReader {
 

@@ -13,7 +13,10 @@ import org.hito.results.reading.RatedIndicator;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** The running year's plan and the indicators, which an advisory council follows at every session. */
+/**
+ * Loads the current annual plan and the indicators for a chapter of an advisory council's meeting pack (the PDF for a
+ * session). The council reviews them at every session.
+ */
 @Component
 class AdvisoryChapter {
 

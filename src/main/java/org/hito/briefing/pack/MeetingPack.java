@@ -16,7 +16,10 @@ import org.hito.council.session.Session;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Builds the pack of a session for the current user. Packs are not stored, so a recusal applies to the next download. */
+/**
+ * Builds the meeting pack, one PDF with the agenda, briefs and documents of a council session, for the current user. Packs
+ * are not stored, so a recusal applies to the next download.
+ */
 @Component
 public class MeetingPack {
 

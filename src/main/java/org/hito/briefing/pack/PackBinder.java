@@ -31,7 +31,7 @@ import org.hito.briefing.brief.BriefTexts;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.stereotype.Component;
 
-/** Merges the parts of a pack, and adds bookmarks, page numbers and the agenda's links to its pages. */
+/** Merges the parts of a meeting pack into one PDF, and adds bookmarks, page numbers and links from the agenda to its pages. */
 @Component
 class PackBinder {
 

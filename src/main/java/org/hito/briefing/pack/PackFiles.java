@@ -13,7 +13,10 @@ import org.hito.document.FileDownload;
 import org.springframework.http.MediaType;
 import org.springframework.util.FileSystemUtils;
 
-/** The temporary files of one pack, which keep its documents out of the heap. It also enforces the limits on attachments. */
+/**
+ * The temporary files used to build one meeting pack (the PDF for a council session), which keep its documents out of the
+ * heap. It also enforces the limits on attachments.
+ */
 final class PackFiles implements AutoCloseable {
 
     private static final int MAX_FILE_BYTES = 15 << 20;

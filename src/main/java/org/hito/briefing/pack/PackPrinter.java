@@ -12,7 +12,10 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 import org.thymeleaf.spring6.expression.ThymeleafEvaluationContext;
 
-/** Prints the pages that exist only in a pack. Each kind is a fragment of {@code briefing/pack-pages}. */
+/**
+ * Renders the pages that exist only in a meeting pack (the PDF for a council session). Each kind is a fragment of
+ * {@code briefing/pack-pages}.
+ */
 @Component
 class PackPrinter {
 

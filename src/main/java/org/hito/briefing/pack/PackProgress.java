@@ -8,7 +8,10 @@ import org.hito.platform.CurrentUser;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** The progress of the pack that each person is waiting for on this instance. */
+/**
+ * Tracks, for each user on this instance, how much of the requested meeting pack (the PDF for a council session) has been
+ * built.
+ */
 @Component
 public class PackProgress {
 

@@ -26,7 +26,7 @@ import org.hito.platform.CurrentUser;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Prints one agenda point: its brief, then its documents. */
+/** Renders the chapter on one agenda item for a session's meeting pack: its brief, then its documents. */
 @Component
 class PointChapters {
 

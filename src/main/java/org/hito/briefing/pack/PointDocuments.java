@@ -34,7 +34,10 @@ import org.springframework.stereotype.Component;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Fetches the documents of an agenda point. Each goes through the same access check as its own page. */
+/**
+ * Fetches the documents of an agenda item for a session's meeting pack. Each goes through the same access check as its own
+ * page.
+ */
 @Component
 class PointDocuments {
 

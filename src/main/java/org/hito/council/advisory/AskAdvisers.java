@@ -9,7 +9,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Starts a consultation of all current seat holders. Its id is the business key of {@code advisory-opinion}. */
+/**
+ * Starts a consultation in which all current members of an advisory council are asked for their opinion. Its id is the
+ * business key of the process {@code advisory-opinion}.
+ */
 @Component
 public class AskAdvisers {
 

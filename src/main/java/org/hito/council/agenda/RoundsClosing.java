@@ -9,7 +9,7 @@ import org.hito.council.round.RoundList;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Finds open rounds by their deadline, for reminders. */
+/** Finds the open voting rounds whose deadline is in a given period, for reminders. */
 @Component
 public class RoundsClosing {
 

@@ -13,8 +13,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /**
- * When and where councils meet. A team sees this for the council that decides on its initiative, even though it may not open
- * the session itself.
+ * Lists when and where councils meet next. An initiative's team sees this for the council that decides on its initiative,
+ * even though it may not open the session itself.
  */
 @Component
 public class SessionSchedule {

@@ -6,7 +6,10 @@ import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.springframework.stereotype.Component;
 
-/** The administrator maintains bodies and seats, but never votes or decisions. */
+/**
+ * Checks that the current user is an administrator, who alone maintains council bodies and their seats. Some changes are
+ * also open to the seat's holder. It grants nothing on votes or decisions.
+ */
 @Component
 class Administration {
 

@@ -1,6 +1,6 @@
 package org.hito.council.body;
 
-/** The SQL counterpart of {@link Body#nameAt}. */
+/** Builds the SQL expression for the name that a council body had at a given time; the counterpart of {@link Body#nameAt}. */
 public final class BodyNames {
 
     private BodyNames() {}

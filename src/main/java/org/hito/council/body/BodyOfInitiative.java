@@ -13,7 +13,7 @@ import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Assigns an initiative its promoter council or its advisory council. */
+/** Assigns an initiative to its promoter council (which decides) or to its advisory council. */
 @Component
 class BodyOfInitiative {
 

@@ -23,7 +23,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.format.annotation.DateTimeFormat;
 
-/** The holder of a seat or the administrator names a substitute for a period, if the body's rule allows substitutes. */
+/**
+ * The holder of a council seat or the administrator names a substitute for a period, if the body's voting rule allows
+ * substitutes.
+ */
 @CommandRoute(
         name = "give-substitute",
         summary = "Name the substitute of a seat's holder",

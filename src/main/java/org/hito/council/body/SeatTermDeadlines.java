@@ -3,7 +3,7 @@ package org.hito.council.body;
 import org.hito.workflow.deadline.DeadlineSource;
 import org.springframework.stereotype.Component;
 
-/** The end of a member's term, for the members of that body. */
+/** Supplies the end dates of council members' terms as deadlines, shown to the members of that body. */
 @Component
 class SeatTermDeadlines implements DeadlineSource {
 

@@ -3,7 +3,7 @@ package org.hito.council.body;
 import java.util.UUID;
 
 /**
- * A holder or substitute of a body may have changed. It is published in the changing transaction, and hourly
- * for changes that come with a date or a role. Listeners lock sessions first and rounds after them.
+ * Event: a seat's holder or substitute in a council body may have changed. It is published in the changing transaction, and
+ * hourly for changes that come with a date or a role. Listeners lock sessions first and rounds after them.
  */
 public record SeatsChanged(UUID body) {}

@@ -8,7 +8,10 @@ import org.hito.command.None;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
 
-/** Switches {@code waitForAllPresent} on in a body's current rule and in the rules that are planned to follow it. */
+/**
+ * Makes votes at a body's sessions stay open until everyone present has voted. It switches on {@code waitForAllPresent} in
+ * the current voting rule and in the rules that are planned to follow it.
+ */
 @CommandRoute(
         name = "wait-for-all-present",
         summary = "Keep votes at a body's sessions open until everyone present has voted",

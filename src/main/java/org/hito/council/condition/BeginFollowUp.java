@@ -8,7 +8,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Starts the follow-up of each condition, in the transaction of the decision that set it. */
+/** Starts the process that tracks each condition attached to a council's approval, in the transaction of that decision. */
 @Component
 class BeginFollowUp {
 

@@ -8,8 +8,8 @@ import org.hito.platform.WorkingDays;
 import org.springframework.stereotype.Component;
 
 /**
- * Calculates when a condition's reminder is sent and when it lapses. The numbers are Hito's own choice; the method gives
- * none.
+ * Calculates when the reminder for a condition of an approval is sent, and when the condition lapses. The periods are Hito's
+ * own choice; the Chamber's method for cluster initiatives defines none.
  */
 @Component
 public class ConditionDates {

@@ -2,7 +2,7 @@ package org.hito.council.condition;
 
 import org.hito.audit.record.LiveTable;
 
-/** The live table of conditions. */
+/** Defines the live table (a flat table for Excel and Power BI) of the conditions attached to approvals. */
 final class ConditionLiveTable {
 
     private ConditionLiveTable() {}

@@ -7,8 +7,8 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
 
 /**
- * Withdraws the reminder and lapse notifications and ends the effects of a lapse when a condition is met late, waived or
- * extended.
+ * Cleans up when an overdue condition of an approval is met late, waived or extended: withdraws its reminder and lapse
+ * notifications and ends the effects of the lapse.
  */
 @Component
 class LapseCleanup {

@@ -4,7 +4,10 @@ import org.hito.audit.record.LiveTable;
 import org.hito.council.item.ItemVisibilitySql;
 import org.hito.initiative.Exclusion;
 
-/** The register of decisions as a live table. It has the counts of closed votes, and no ballots or documents. */
+/**
+ * Defines the live table (a flat table for Excel and Power BI) of council decisions. It has the counts of closed votes, and
+ * no ballots or documents.
+ */
 final class DecisionLiveTable {
 
     private DecisionLiveTable() {}

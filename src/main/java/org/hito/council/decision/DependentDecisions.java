@@ -9,7 +9,7 @@ import org.springframework.core.annotation.Order;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** A council's decisions on an initiative prevent its annulment. */
+/** Lists the council decisions on an initiative, which prevent the initiative from being annulled. */
 @Component
 @Order(1)
 class DependentDecisions implements InitiativeDependents {

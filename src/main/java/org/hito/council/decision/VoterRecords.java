@@ -17,8 +17,8 @@ import org.hito.platform.AsOfTime;
 import org.springframework.stereotype.Component;
 
 /**
- * Compares voters' names with those in the vote's own audit entries. Current names are logged in the system stream, which
- * the proof of a decision does not include.
+ * Declares the tamper check that compares voters' names with the names in each vote's own audit entries. Name changes are
+ * logged in the system audit stream, which the exported proof of a decision does not include.
  */
 @Component
 class VoterRecords implements RecordDeclaration {

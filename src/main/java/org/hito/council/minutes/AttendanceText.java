@@ -19,7 +19,7 @@ import org.hito.council.session.Session;
 import org.hito.council.session.SessionSeat;
 import org.jspecify.annotations.Nullable;
 
-/** Writes who presided, who attended and for whom, who was absent and who was invited. */
+/** Writes the attendance section of the minutes: who presided, who attended and for whom, who was absent and who was invited. */
 final class AttendanceText {
 
     private final MinutesSources sources;

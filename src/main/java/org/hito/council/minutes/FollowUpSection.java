@@ -11,7 +11,10 @@ import org.hito.council.minutes.MinutesText.Table;
 import org.hito.council.session.AgendaPoint;
 import org.jspecify.annotations.Nullable;
 
-/** The section after the points: one table of the conditions that were voted and the action items that were agreed. */
+/**
+ * Builds the section of the minutes that follows the agenda items: one table of the conditions that were adopted and the
+ * action items that were agreed.
+ */
 final class FollowUpSection {
 
     private static final int POINT_COLUMN = 2;

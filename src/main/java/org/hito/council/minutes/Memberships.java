@@ -18,7 +18,10 @@ import org.hito.platform.PageOf;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Reads from the audit log how many seats were filled during a session. The session's seats only show the end. */
+/**
+ * Reads from the audit log how many council seats were filled at each moment of a session. The session itself stores only
+ * the state at its end.
+ */
 @Component
 class Memberships {
 

@@ -21,7 +21,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Asks a body to approve minutes at a session. An advisory council does not vote, so it is never asked. */
+/**
+ * Lists the draft minutes that a body has yet to approve, and submits them to its vote at a session. An advisory council
+ * does not vote, so it is never asked.
+ */
 @Component
 class MinutesForAgenda implements MinutesAwaitingApproval {
 

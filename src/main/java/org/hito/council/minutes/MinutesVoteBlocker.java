@@ -6,7 +6,10 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Explains in advance what must happen before a session can vote on minutes. Templates use it as {@code @minutesAhead}. */
+/**
+ * Explains in advance what must happen before a session can vote on approving draft minutes. Templates use it as
+ * {@code @minutesVoteBlocker}.
+ */
 @Component("minutesVoteBlocker")
 public class MinutesVoteBlocker {
 

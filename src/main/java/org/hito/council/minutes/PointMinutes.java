@@ -14,7 +14,7 @@ import org.hito.council.round.Round;
 import org.hito.council.session.AgendaPoint;
 import org.hito.council.session.AgendaStatus;
 
-/** Writes one point of the agenda: a summary of the matter, then the decision. */
+/** Writes the section of the minutes on one agenda item: a summary of the matter, then the decision. */
 final class PointMinutes {
 
     /** The voting log has the full text of a longer question. */

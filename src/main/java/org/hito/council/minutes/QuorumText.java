@@ -15,7 +15,7 @@ import org.hito.council.session.Session;
 import org.hito.council.session.SessionMode;
 import org.hito.council.session.SessionSeat;
 
-/** Writes the verification of the quorum, with the statements that a session with online participants needs. */
+/** Writes the quorum section of the minutes, with the statements that a session with online participants needs. */
 final class QuorumText {
 
     private final MinutesSources sources;
@@ -83,7 +83,7 @@ final class QuorumText {
                 .toList();
     }
 
-    /** The quorum can only be lost when somebody leaves or the membership changes. One change can do both, an instant apart. */
+    /** The quorum can only be lost when a member leaves or the membership changes. One change can do both, an instant apart. */
     private boolean lasted() {
         Instant ended = Objects.requireNonNullElse(session.ended(), began);
         Stream<Instant> departures = stays().flatMap(it -> Stream.ofNullable(it.until()));

@@ -4,7 +4,10 @@ import org.hito.audit.record.LiveTable;
 import org.hito.council.body.Position;
 import org.hito.council.session.SessionAccess;
 
-/** The live tables of sessions and of their attendance. Only the sessions of an advisory council have an initiative. */
+/**
+ * Defines the live tables (flat tables for Excel and Power BI) of council sessions and their attendance. Only the sessions
+ * of an advisory council have an initiative.
+ */
 final class SessionLiveTables {
 
     private static final String SESSIONS = "council_session it JOIN council_body b ON b.id = it.body";

@@ -76,7 +76,7 @@ final class SessionMinutes {
                 null);
     }
 
-    /** A session is mixed if somebody attended in another way than the invitation said. */
+    /** A session is mixed if anyone attended in a different way than the invitation specified. */
     private SessionMode mode() {
         boolean asConvened = session.seats().stream()
                 .flatMap(it -> it.attendancePeriods().stream())

@@ -6,7 +6,7 @@ import java.util.Objects;
 import org.hito.council.minutes.MinutesText.Part;
 import org.hito.council.session.Session;
 
-/** Writes the minutes of a written vote in one language. */
+/** Writes, in one language, the minutes of a vote that was held in writing instead of at a session. */
 final class VoteMinutes {
 
     private final MinutesSources sources;

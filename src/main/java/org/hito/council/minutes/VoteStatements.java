@@ -19,7 +19,10 @@ import org.hito.council.rule.Choice;
 import org.hito.council.rule.Outcome;
 import org.hito.council.rule.Vote;
 
-/** Writes what individual members did in a vote. It repeats no count, and never links a secret ballot to a person. */
+/**
+ * Writes the sentences of the minutes on what individual members did in a vote, such as their objections and reasons. It
+ * repeats no count, and never links a secret ballot to a person.
+ */
 final class VoteStatements {
 
     private final MinutesSources sources;

@@ -9,7 +9,10 @@ import org.hito.council.round.RollSeat;
 import org.hito.council.round.Round;
 import org.hito.council.session.AttendancePeriod;
 
-/** Determines whom the minutes name for each seat of a vote. */
+/**
+ * Determines the name that the minutes show for each seat in a vote (its holder or a substitute), and why a seat has no
+ * ballot.
+ */
 record Voters(MinutesSources sources, Round round, MinutesFormatter words) {
 
     /** Why a seat has no counted ballot. */

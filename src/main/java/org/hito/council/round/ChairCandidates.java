@@ -37,7 +37,7 @@ public class ChairCandidates {
         return person.displayName() + " (" + seat.institution() + ")";
     }
 
-    /** The members who can stand today, in the order of their seats. */
+    /** The members who can be candidates today, in the order of their seats. */
     public Map<Seat, PersonView> eligible(UUID body) {
         List<Seat> seats =
                 bodies.seats(body).stream().filter(it -> it.holder() != null).toList();

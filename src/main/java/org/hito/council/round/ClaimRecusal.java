@@ -8,7 +8,10 @@ import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.springframework.stereotype.Component;
 
-/** Claims that another seat has a conflict of interest. Anyone who may {@link Recuse} may make such a claim. */
+/**
+ * A council member claims that another member has a conflict of interest in a vote. Anyone who may {@link Recuse} may make
+ * such a claim.
+ */
 @Component
 public class ClaimRecusal {
 

@@ -9,7 +9,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Submits a matter to a body. The matter's id is the business key of the process that opens its rounds. */
+/**
+ * Submits a matter to a council body for a decision. The matter's id is the business key of the process that opens its
+ * voting rounds.
+ */
 @Component
 public class OpenItem {
 

@@ -10,7 +10,7 @@ import org.hito.council.rule.Vote;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 
-/** The chair proposes to treat the session's open point as approved, unless somebody objects in time. */
+/** The chair proposes to treat the session's open agenda item as approved, unless a member objects in time. */
 @CommandRoute(
         name = "propose-consent",
         summary = "Treat the open point as approved unless somebody objects before consentUntil",

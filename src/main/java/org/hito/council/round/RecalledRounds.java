@@ -7,7 +7,10 @@ import org.hito.platform.StateConflict;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Ends the round on a recalled submission. */
+/**
+ * Withdraws the voting round on a submission that its submitter has recalled, and checks whether voting on it has already
+ * begun.
+ */
 @Component
 public class RecalledRounds {
 
@@ -25,7 +28,7 @@ public class RecalledRounds {
         this.clock = clock;
     }
 
-    /** Whether somebody has voted on the item, also by phone, or a session has opened its point. Earlier rounds count too. */
+    /** Whether anyone has voted on the item, including by phone, or a session has opened it. Earlier rounds count too. */
     public boolean hasBegun(UUID item) {
         return jdbc.sql(
                         """

@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who rules on a claim: the chair or, if the chair claims or is concerned, the next seat in order. At a session, that
- * is whoever presides, and only people who are present can rule.
+ * Determines who rules on a recusal claim: the chair or, if the chair made the claim or is its subject, the next seat in
+ * order. At a session, the presiding member acts as chair, and only people who are present can rule.
  */
 final class RecusalArbiters {
 

@@ -90,7 +90,7 @@ public record RollSeat(
         return person.equals(holder) || person.equals(substitute);
     }
 
-    /** Whether the person is on the roll for this seat and still holds it or stands in for it. */
+    /** Whether the person is on the roll for this seat and is still its holder or substitute. */
     public boolean admits(UUID person) {
         return isOf(person)
                 && !vacated
@@ -104,12 +104,12 @@ public record RollSeat(
         return holder != null && admits(holder);
     }
 
-    /** Whether the vote is missing and somebody can still cast it. */
+    /** Whether the vote is missing and can still be cast. */
     public boolean awaited() {
         return mayVote() && !voted() && holderSits();
     }
 
-    /** The holder at the opening, if somebody else has taken over the vote. */
+    /** The holder when the round opened, if another person has taken over the vote. */
     public @Nullable UUID predecessor() {
         return Objects.equals(firstHolder, holder) ? null : firstHolder;
     }

@@ -166,7 +166,7 @@ public final class Round {
         return held() ? seatPermission(person) : actingPermission(person, now);
     }
 
-    /** Whether the person holds a seat that may vote, or stands in for one. */
+    /** Whether the person is the holder or substitute of a seat that may vote. */
     Permission seatPermission(UUID person) {
         Optional<RollSeat> seat = seatFor(person);
         return Permission.granted()
@@ -513,7 +513,7 @@ public final class Round {
                 .findFirst();
     }
 
-    /** The seat that this person holds or stands in for, or else the one that the person vacated. */
+    /** The seat of which this person is the holder or substitute, or else the one that the person vacated. */
     public Optional<RollSeat> seatFor(UUID person) {
         return roll.stream().filter(seat -> seat.isOf(person)).min(Comparator.comparing(RollSeat::vacated));
     }

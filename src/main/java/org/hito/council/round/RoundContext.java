@@ -10,7 +10,7 @@ import org.hito.platform.StateConflict;
  */
 public record RoundContext(Round round, RoundPermissions reader) {
 
-    /** The user holds a seat that may vote, or stands in for one. */
+    /** Requires the user to be the holder or substitute of a seat that may vote. */
     public Permission asVoter() {
         return round.seatPermission(reader.person());
     }

@@ -16,8 +16,8 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Keeps open rounds in step with their body. The uncast vote of a seat passes to its current holder and substitute, with its task.
- * A seat that has voted or is recused keeps the names under which that happened.
+ * Updates the voter rolls of open rounds when a body's members change. The uncast vote of a seat passes to its current
+ * holder and substitute, with its task. A seat that has voted or is recused keeps the names under which that happened.
  */
 @Component
 class UpdateRolls {

@@ -10,7 +10,10 @@ import org.hito.council.rule.TallyPolicy;
 import org.hito.council.rule.Vote;
 import org.jspecify.annotations.Nullable;
 
-/** The votes that an open round can still get. A seat that became vacant stays in the base of the quorum, but casts no vote. */
+/**
+ * Calculates whether an open voting round can still reach its quorum or an approval with the seats that can still vote. A
+ * seat that became vacant still counts in the total from which the quorum is calculated, but casts no vote.
+ */
 public final class VotesLeft {
 
     private static final TallyPolicy POLICY = new TallyPolicy();

@@ -3,7 +3,10 @@ package org.hito.council.rule;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** The built-in voting rules, named after their source. None of them is law for a cluster council. */
+/**
+ * The built-in presets for a council's voting rule. Each constant holds one complete rule (quorum, majority and deadlines)
+ * and is named after its source. No law requires a cluster council to use any of them.
+ */
 public enum RulePack {
     /** Hito's own choice: the Chamber's method defines no voting rule. */
     SIMPLE("simple", CouncilRule.SIMPLE),

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Counts a secret vote. In its input, any vote only means that the seat has voted. The real votes are known only after the
- * end, and never who cast which.
+ * Counts a secret vote. While it is open, only the fact that a seat has voted is known. The votes themselves are known only
+ * after the end, and never who cast which.
  */
 public final class SecretCount {
 

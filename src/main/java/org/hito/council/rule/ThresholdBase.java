@@ -1,6 +1,6 @@
 package org.hito.council.rule;
 
-/** What a threshold is a share of. */
+/** The total against which the majority needed for an approval is measured. */
 public enum ThresholdBase {
     /** All filled, not recused seats, whether they vote or not. */
     SEATS,

@@ -10,7 +10,7 @@ import org.hito.council.round.Round;
 import org.hito.council.rule.Outcome;
 import org.jspecify.annotations.Nullable;
 
-/** Compares a corrected attendance with the votes and the start of a closed session. */
+/** Checks that a correction to the attendance of a closed session is consistent with its recorded votes and its start. */
 public final class AttendanceEvidence {
 
     private AttendanceEvidence() {}
@@ -22,12 +22,15 @@ public final class AttendanceEvidence {
                 .filter(it -> it.seat().equals(rolled.seat()))
                 .flatMap(it -> it.attendancePeriods().stream())
                 .filter(it -> it.covers(counted))
-                // Somebody who came or left at the very moment of the count stays as recorded.
+                // A person who arrived or left at the exact moment of the count stays as recorded.
                 .anyMatch(it -> rolled.attending()
                         || (rolled.isOf(it.person()) && it.from().isBefore(counted) && !counted.equals(it.until()))));
     }
 
-    /** Whoever cast the seat's ballot was present. A secret ballot has no time, so any part of the vote will do. */
+    /**
+     * Whether the person who cast the seat's ballot was present. A secret ballot has no time, so presence during any part of
+     * the vote is enough.
+     */
     static boolean keepsBallot(Round round, SessionSeat seat) {
         return round.roll().stream()
                 .filter(it -> it.seat().equals(seat.seat()) && it.hasCast())

@@ -15,7 +15,10 @@ import org.hito.workflow.task.InAppNotifications;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
-/** Takes a convened session away from a secretary who has left the team or lost the role. The chair names another when it begins. */
+/**
+ * Removes the secretary from a convened session when that person leaves the team or loses the role. The chair names another
+ * when the session begins.
+ */
 @Component
 class DepartedSecretaries {
 

@@ -12,8 +12,8 @@ import org.hito.platform.StateConflict;
 import org.springframework.core.annotation.Order;
 
 /**
- * A member or substitute objects to how their hand was recorded, until the point is counted. Casting their own ballot
- * corrects it at once.
+ * A member or substitute objects to how their vote in a show of hands was recorded, until the agenda item is counted.
+ * Casting their own ballot corrects it at once.
  */
 @Order(5)
 @CommandRoute(

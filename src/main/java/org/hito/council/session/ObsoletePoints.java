@@ -7,7 +7,7 @@ import org.springframework.context.event.EventListener;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Takes items off the agendas when there is nothing to decide any more. */
+/** Removes a matter from the agendas of sessions when it no longer needs a decision. */
 @Component
 class ObsoletePoints {
 

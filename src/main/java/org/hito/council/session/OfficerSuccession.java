@@ -46,7 +46,10 @@ record OfficerSuccession(Session session, List<SessionSeat> seats, Set<UUID> eli
                 .with(office, person, acting, now);
     }
 
-    /** The body's chair takes over on arrival. Otherwise the office only changes hands if somebody is named or leaves. */
+    /**
+     * The body's chair takes over on arrival. Otherwise the office only changes hands if another person is named or its
+     * holder leaves.
+     */
     private @Nullable UUID chair(@Nullable UUID named, UUID secretary) {
         List<UUID> present = present(seats).toList();
         return Stream.of(

@@ -172,7 +172,7 @@ public record Session(
                 .collect(Collectors.toUnmodifiableMap(SessionSeat::seat, it -> Objects.requireNonNull(it.person())));
     }
 
-    /** The seat that this person holds or stands in for at the session. */
+    /** The seat of which this person is the holder or substitute at the session. */
     public Optional<SessionSeat> seatFor(UUID person) {
         return seats.stream().filter(it -> it.isOf(person)).findFirst();
     }

@@ -2,5 +2,5 @@ package org.hito.council.session;
 
 import java.util.UUID;
 
-/** The room or the video link of a session changed, and its date did not. */
+/** Event: the room or the video link of a session changed, and its date did not. */
 public record SessionRelocated(UUID session, SessionStatus status) {}

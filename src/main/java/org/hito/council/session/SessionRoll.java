@@ -17,7 +17,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Keeps the seats and officers of sessions in step with the body's seats and with the accounts. */
+/** Updates the seats and the officers (chair and secretary) of sessions when the body's members or their accounts change. */
 @Component
 class SessionRoll {
 

@@ -9,7 +9,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Checks, before milestone IV is submitted, that the bodies and posts designed in phase III really exist. */
+/**
+ * Checks, before an initiative submits its fourth milestone, that the councils and posts designed in phase III have really
+ * been created.
+ */
 @Component
 public class CheckFoundations {
 

@@ -16,7 +16,10 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.JsonNode;
 
-/** Checks the environment and the kinds of participant before milestone I is submitted. */
+/**
+ * Checks, before an initiative submits its first milestone, that its environment was rated favourable and that it has the
+ * required kinds of participant.
+ */
 @Component
 public class CheckMobilisation {
 

@@ -13,7 +13,10 @@ import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
-/** Checks readiness and the four factors before milestone III is submitted. */
+/**
+ * Checks, before an initiative submits its third milestone, that it is ready to operate: its commitments, institutions,
+ * strategy, resources, kinds of member, organisation, governance and funding.
+ */
 @Component
 public class CheckReadiness {
 

@@ -8,7 +8,10 @@ import org.hito.workflow.engine.Decisions;
 import org.hito.workflow.engine.Decisions.Evaluation;
 import tools.jackson.databind.JsonNode;
 
-/** Evaluates the four conditions that favour an initiative (Q11). Its team rates them, and a decision table weighs them. */
+/**
+ * Evaluates whether an initiative's environment is favourable: business capacity, institutional capacity, political will and
+ * market dynamics (Q11). Its team rates them, and a decision table weighs them.
+ */
 public final class EnvironmentViability {
 
     public static final String DECISION = "environment-viability";

@@ -2,7 +2,10 @@ package org.hito.creation.check;
 
 import org.hito.council.rule.RuleMessage;
 
-/** The finding for a point whose step was not done. A table would read the missing answers as "no". */
+/**
+ * The "not assessed" message for a criterion of a phase check whose form was never filled in. Without it, the decision table
+ * would read the missing answers as "no".
+ */
 public final class NotAssessed {
 
     private static final String SUFFIX = "-not-assessed";

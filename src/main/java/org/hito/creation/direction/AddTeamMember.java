@@ -30,7 +30,7 @@ import org.springframework.http.HttpStatus;
 public class AddTeamMember
         implements InputCommand<DirectedInitiative, AddTeamMember.NewTeamMember, TeamRoster.TeamMember> {
 
-    /** @param person the username of somebody whose account has that role */
+    /** @param person the username of an account that has that role */
     public record NewTeamMember(
             @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String person,
             @Schema(

@@ -75,7 +75,10 @@ class NameDirector implements FormCommand<DirectedInitiative, DirectedInitiative
         return new FormPrefill(null, Map.of("people", candidates(subject.initiative())));
     }
 
-    /** An administrator needs the director role too, and must be named by somebody else. People whose seat is in the way are marked. */
+    /**
+     * An administrator needs the director role too, and must be named by another user. People whose seat conflicts with the
+     * post are marked.
+     */
     private List<FormOption> candidates(Initiative initiative) {
         Set<UUID> seated = seats.holders(initiative);
         return people.enabled().stream()

@@ -11,7 +11,7 @@ import org.hito.workflow.task.PendingAction;
 import org.hito.workflow.task.PendingActions;
 import org.springframework.stereotype.Component;
 
-/** Lists the teams that an administrator must fix. */
+/** Alerts administrators on their start page to initiative teams that they must fix, such as a team without a director. */
 @Component
 class TeamProblems implements PendingActions {
 

@@ -8,7 +8,10 @@ import org.hito.audit.record.RecordType;
 import org.hito.creation.phase.FormTitles;
 import org.springframework.stereotype.Component;
 
-/** Declares the live table of the forms in the dossiers of the four phases, each in its latest version. */
+/**
+ * Declares the live table (a flat table for Excel and Power BI) of the forms filled in during an initiative's four creation
+ * phases, each in its latest version.
+ */
 @Component
 class DossierLiveTable implements RecordDeclaration {
 

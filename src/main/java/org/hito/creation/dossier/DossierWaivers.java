@@ -9,7 +9,10 @@ import org.hito.workflow.migration.StepWaiver;
 import org.hito.workflow.migration.StepWaivers;
 import org.springframework.stereotype.Component;
 
-/** Assigns each waived step to the first dossier that is submitted after it. */
+/**
+ * Lists the skipped (waived) process steps that a phase's dossier reports to the council. Each appears in the first dossier
+ * that is submitted after it.
+ */
 @Component
 class DossierWaivers {
 

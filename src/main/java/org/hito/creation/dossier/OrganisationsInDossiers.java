@@ -9,7 +9,7 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** An organisation that a submitted dossier names cannot be annulled. */
+/** Finds the submitted dossiers that name an organisation, which prevent the organisation from being annulled. */
 @Component
 class OrganisationsInDossiers implements OrganisationUses {
 

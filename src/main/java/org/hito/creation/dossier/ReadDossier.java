@@ -74,7 +74,7 @@ public class ReadDossier {
         this.json = json;
     }
 
-    /** What has been worked out so far for the submission to come, or what stands in the last one. */
+    /** Returns the work done so far for the next submission, or the content of the last submission. */
     public DossierView live(Initiative initiative, Phase phase) {
         int submitted = initiative.milestone(phase).round();
         int round = initiative.milestone(phase).status().open() ? submitted + 1 : submitted;

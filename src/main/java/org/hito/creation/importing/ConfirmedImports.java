@@ -12,7 +12,10 @@ import org.hito.platform.CurrentUser;
 import org.hito.platform.StateConflict;
 import org.springframework.stereotype.Component;
 
-/** Only the council annuls a workbook that it has confirmed. Annulling any other withdraws its open vote. */
+/**
+ * Requires a council vote to annul an imported workbook that the council has confirmed. Annulling an unconfirmed workbook
+ * needs no vote, and withdraws the open vote on confirming it.
+ */
 @Component
 class ConfirmedImports implements ImportApproval {
 

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * The subject of commands on an initiative's import.
+ * The initiative and its import record, as loaded for the commands that change or confirm the import.
  *
  * @param recorded null if the initiative began in Hito
  */

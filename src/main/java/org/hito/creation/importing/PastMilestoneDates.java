@@ -11,7 +11,7 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.workflow.task.Answers;
 import org.springframework.stereotype.Component;
 
-/** Validates and converts the dates of milestones that were decided before an initiative was imported. */
+/** Validates and converts the decision dates of the milestones that an initiative passed before it was imported into Hito. */
 @Component
 class PastMilestoneDates {
 

@@ -23,7 +23,10 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Adds the minutes of a milestone that was decided before the import. Files that were added earlier remain. */
+/**
+ * Attaches the council's minutes to a milestone that was decided before the initiative was imported. Files that were added
+ * earlier remain.
+ */
 @CommandRoute(
         name = "record-minutes",
         summary = "Add minutes and their files to a milestone that was decided elsewhere",

@@ -31,8 +31,8 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Asks the council to confirm the phase of an imported initiative, and the earlier decisions in its workbooks. The director
- * asks again after a rejection, or if there was no council before.
+ * Asks the council to confirm the phase of an imported initiative, and the earlier decisions listed in its imported
+ * spreadsheets. The director asks again after a rejection, or if there was no council before.
  */
 @CommandRoute(
         name = "ask-to-confirm-arrival",

@@ -3,7 +3,7 @@ package org.hito.creation.importing;
 import org.hito.initiative.Phase;
 import org.jspecify.annotations.Nullable;
 
-/** The stage of an initiative when it is imported: one of the four phases, or operating. */
+/** The stage that an initiative has reached when it is imported into Hito: one of the four creation phases, or operating. */
 public enum Standing {
     MOBILISATION,
     STRATEGY,

@@ -32,7 +32,10 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Submits a milestone: freezes the dossier with its hash and puts it to the deciding body. */
+/**
+ * Submits a milestone for approval: freezes its dossier (the answers of the phase's forms) with a hash, and puts it to the
+ * deciding council.
+ */
 @Component
 public class CompileDossier {
 

@@ -17,8 +17,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
 /**
- * Writes the title and the summary, about ten lines, that council members read first about a milestone. They are frozen with
- * the round, in the submitter's language.
+ * Writes the title and the summary, about ten lines, that council members read first about a submitted milestone. Both are
+ * fixed when the vote opens, in the submitter's language.
  */
 @Component
 class MilestoneItemTexts implements TitleTemplates {

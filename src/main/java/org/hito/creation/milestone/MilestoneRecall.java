@@ -11,7 +11,10 @@ import org.hito.creation.dossier.FrozenDossiers;
 import org.hito.initiative.Initiatives;
 import org.springframework.stereotype.Component;
 
-/** Reopens a phase whose submission was recalled. A milestone that is before the council for a second decision cannot be recalled. */
+/**
+ * Reopens a phase when the director recalls (takes back) its milestone from the council's vote. A milestone that is before
+ * the council for a second decision cannot be recalled.
+ */
 @Component
 class MilestoneRecall implements Recallable {
 

@@ -23,8 +23,9 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Puts an approved milestone before the council again, in a separate vote, when a condition of its approval lapses. The
- * running phase continues. Conditions that lapse in the meantime open no further vote on the same milestone.
+ * Puts an approved milestone before the council again, in a separate vote, when a condition of its approval was not met in
+ * time. The running phase continues. Further missed conditions open no second vote on the same milestone while this one is
+ * open.
  */
 @Component
 public class ReopenMilestone {

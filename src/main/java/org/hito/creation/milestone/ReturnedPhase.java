@@ -16,7 +16,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Supplies the remarks on a returned milestone, and the steps of its phase that can be reopened. */
+/** Loads the council's remarks on a milestone that it sent back for rework, and the steps of the phase that can be redone. */
 @Component
 public class ReturnedPhase {
 

@@ -11,7 +11,7 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.springframework.stereotype.Component;
 
-/** Declares the audit entries that annul an initiative or mark it as a trial. */
+/** Declares the audit entries written when an initiative is annulled (entered by mistake) or marked as only a trial. */
 @Component
 class ExclusionRecords implements RecordDeclaration {
 

@@ -16,7 +16,10 @@ import org.hito.initiative.Initiatives;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
-/** Annuls an initiative or marks it as a trial. Both close it first, as a withdrawal does. */
+/**
+ * Excludes an initiative from reports, by annulling it (it was entered by mistake) or by marking it as only a trial. Both
+ * close it first, as a withdrawal does.
+ */
 @Component
 public class Exclusions {
 

@@ -23,7 +23,7 @@ import org.hito.initiative.Phase;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Declares the phases of an initiative, its holds and its launch. */
+/** Declares the record types (entity metadata) for an initiative's phases, its periods on hold and its public launch. */
 @Component
 class PhaseRecords implements RecordDeclaration {
 

@@ -6,7 +6,7 @@ import org.hito.initiative.Phase;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A milestone that is before its council again because a condition of its approval lapsed.
+ * An approved milestone that the council must decide again, because a condition of the approval was not met in time.
  *
  * @param text of the condition
  * @param answer of the director after the council returned it, or null

@@ -15,7 +15,10 @@ import org.hito.workflow.task.TaskSubjects;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Stores reopened milestones, keyed by the condition that lapsed. */
+/**
+ * Stores the milestones that went back to the council because a condition of their approval was not met in time, keyed by
+ * that condition.
+ */
 @Component
 public class Reopenings implements TaskSubjects {
 

@@ -15,7 +15,10 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** What delays the vote on a milestone. A phase ends, and its vote opens, only when all its tasks are done. */
+/**
+ * Builds the localised messages that say which open tasks delay the council's vote on a milestone. The vote opens only when
+ * all tasks of the phase are done.
+ */
 @Component
 public class VoteWait {
 

@@ -23,7 +23,10 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.JsonNode;
 
-/** Renames or removes organisations in the register when a corrected step names them differently. */
+/**
+ * Renames or removes organisations in an initiative's list of participants when a user corrects the form in which they were
+ * entered. Warns if a new name would merge two organisations.
+ */
 @Component
 class CorrectedNames implements CorrectionWarnings {
 

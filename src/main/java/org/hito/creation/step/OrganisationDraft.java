@@ -23,8 +23,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Prefills the form that designs the organisation: firms from the register as advisers, and the current team. When the step
- * is redone, seats of firms that left the cluster are reassigned.
+ * Prefills the form that designs how an initiative is organised: it proposes participating firms for the advisory council,
+ * and the current team. When the step is redone, seats of firms that left the cluster are reassigned.
  */
 @Component
 public class OrganisationDraft {

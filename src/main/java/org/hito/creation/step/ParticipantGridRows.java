@@ -23,7 +23,10 @@ import org.springframework.context.support.DefaultMessageSourceResolvable;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 
-/** Connects the grids of the phase forms to the spreadsheet reader and to the eligibility rule. */
+/**
+ * Supports the editable tables of organisations in the phase forms: imports rows from a spreadsheet, and shows for each row
+ * whether the organisation is eligible to participate.
+ */
 @Component
 class ParticipantGridRows implements GridRows {
 

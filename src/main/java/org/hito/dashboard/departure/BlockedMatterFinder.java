@@ -28,8 +28,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Finds the milestones, annual plans and reports, and gates whose deciders could no longer approve them after a departure. A
- * matter in an open vote is judged by that vote's frozen seats and rule; later matters are not.
+ * Part of the simulation of an institution leaving an initiative: finds the milestones, annual plans, reports and project
+ * gates that could no longer be approved without it. A matter in an open vote is judged by the seats and rule fixed for that
+ * vote; later matters are not.
  */
 @Component
 class BlockedMatterFinder {

@@ -15,7 +15,7 @@ import org.hito.council.rule.Tally;
 import org.hito.council.rule.TallyPolicy;
 
 /**
- * The state of a body if an institution left it.
+ * How a council or committee could vote if an institution gave up its seats.
  *
  * @param seats the current seats, each with whether it would become vacant
  * @param before the possible tally of a vote today, under the current rule

@@ -14,7 +14,8 @@ import org.hito.organisation.register.RegisteredParticipant;
 import org.hito.project.register.Project;
 
 /**
- * The seats, contributions and work that an initiative depends on today.
+ * The seats, contributions and work that an initiative depends on today: the input for simulating that an institution
+ * leaves.
  *
  * @param seats the seats of each body that decides for it, advises it or belongs to it
  * @param expected the contributions not yet fully received, including those to projects

@@ -10,7 +10,10 @@ import org.hito.council.rule.Tally;
 import org.hito.dashboard.departure.DepartureImpact.VoteAtRisk;
 import org.springframework.stereotype.Component;
 
-/** Finds the open votes that would lose a voter through the departure, in addition to the seats that already cannot vote. */
+/**
+ * Finds the open votes that would lose a voter if an institution left the initiative, in addition to the seats that already
+ * cannot vote.
+ */
 @Component
 class VotesAtRisk {
 

@@ -25,7 +25,10 @@ import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
-/** Answers {@code ?export=xlsx} with the {@link ListExport lists} of a page instead of its view. */
+/**
+ * Turns a page into an Excel download: if the URL has {@code ?export=xlsx}, it sends the page's {@link ListExport lists} as
+ * a workbook instead of the HTML.
+ */
 @Component
 class ListDownloads implements HandlerInterceptor, WebMvcConfigurer {
 

@@ -3,7 +3,10 @@ package org.hito.dashboard.help;
 import java.util.List;
 import java.util.Locale;
 
-/** The guide for one role. Its texts are {@code help.<slug>.<topic>.title} and {@code .steps}, with one step on each line. */
+/**
+ * The in-app help guide for each role. Its texts are {@code help.<slug>.<topic>.title} and {@code .steps}, with one step on
+ * each line.
+ */
 public enum Guide {
     DIRECTOR(
             "start",

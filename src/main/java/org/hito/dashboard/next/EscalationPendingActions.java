@@ -16,8 +16,8 @@ import org.hito.workflow.task.PendingActions;
 import org.springframework.stereotype.Component;
 
 /**
- * Lists the open items without a task that are assigned to the current user as pending actions, with their start dates and
- * deadlines.
+ * Lists the stalled work (open, but with no workflow task) that was escalated to the current user, as pending actions with
+ * start dates and deadlines.
  */
 @Component
 class EscalationPendingActions implements PendingActions {

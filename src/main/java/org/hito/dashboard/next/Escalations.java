@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Assigns each open item that has no task to the people who can act on it. If they do not act in time, it is also assigned
- * to the next level up.
+ * Escalates stalled work, which is open but has no workflow task: assigns it to the people who can act on it, and also to
+ * the next level up if they do not act in time.
  */
 @Component
 public class Escalations {

@@ -12,9 +12,9 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.event.TransactionalEventListener;
 
 /**
- * Caches the open items without a task for one minute if there are many initiatives, so that pages do not wait for a full
- * scan. A new item appears up to a minute late, which is harmless as it has been idle for days. Callers must filter out
- * items that are no longer open.
+ * Caches the stalled work that {@link OpenItemFinder} finds for one minute if there are many initiatives, so that pages do
+ * not wait for a full scan. A new item appears up to a minute late, which is harmless as it has been idle for days. Callers
+ * must filter out items that are no longer open.
  */
 @Component
 class OpenItemCache {

@@ -17,8 +17,8 @@ import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Component;
 
 /**
- * Finds open items for which nobody has a task and no date is set on which they continue automatically. Reads the tables of
- * several modules, because such items arise where one module hands over to another.
+ * Finds stalled work: open items for which nobody has a workflow task and which will not continue automatically on a set
+ * date. Reads the tables of several modules, because such items arise where one module hands over to another.
  */
 @Component
 public class OpenItemFinder {

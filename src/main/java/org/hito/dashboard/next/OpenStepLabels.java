@@ -7,7 +7,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Names what is open without a task, in the reader's language. */
+/** Builds the localised label of a stalled step, which is open but has no workflow task. */
 @Component
 public class OpenStepLabels {
 

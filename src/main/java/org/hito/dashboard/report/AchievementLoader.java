@@ -19,7 +19,10 @@ import org.hito.results.base.BaseCoverage.Count;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Loads the achievements for the page, the PDF, the workbook and the API, with a fixed number of queries. */
+/**
+ * Loads what firms gained from initiatives (sales, joint purchases, services) for the management report's page, PDF,
+ * workbook and API, with a fixed number of queries.
+ */
 @Component
 public class AchievementLoader {
 

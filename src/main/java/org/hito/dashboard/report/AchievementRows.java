@@ -16,7 +16,10 @@ import org.hito.dashboard.report.ReportAchievements.Numbers;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Presents the achievements as headline numbers, and as a table whose columns add up. */
+/**
+ * Lays out what firms gained (sales, joint purchases, services) for the management report: as headline numbers, and as a
+ * table whose columns add up.
+ */
 @Component
 public class AchievementRows {
 

@@ -11,7 +11,7 @@ import org.hito.results.reading.RatedIndicator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The report's data for one initiative, limited to what the reader may see.
+ * The management report's data for one initiative, limited to what the reader may see.
  *
  * @param funds its money in the period's calendar year. The line has the cumulative money
  * @param decisions those of the reporting period

@@ -16,10 +16,10 @@ import org.hito.dashboard.timeline.Timeline;
 import org.hito.finance.totals.BudgetLineTotal;
 
 /**
- * The first page of the report. The Reports page shows the same summary.
+ * The executive summary: the first page of the management report on several initiatives. The Reports page shows it too.
  *
- * @param year the calendar year that the money leads with
- * @param funds the money of that year, for each line's initiative
+ * @param year the calendar year whose money is shown first
+ * @param funds each initiative's money in that year
  */
 public record ExecutiveSummary(
         List<Timeline.Line> lines, List<PendingDecision> pending, int year, Map<UUID, YearFunds> funds) {

@@ -7,7 +7,7 @@ import java.util.List;
 import org.hito.dashboard.goal.GoalProgress;
 import org.springframework.stereotype.Component;
 
-/** The typed cells of the report's two tables on regional goals, for the PDF and the workbook. */
+/** Builds the rows of the management report's two tables on regional goals, for the PDF and the workbook. */
 @Component
 class GoalRows {
 

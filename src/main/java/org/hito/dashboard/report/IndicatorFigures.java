@@ -9,7 +9,7 @@ import org.hito.results.reading.IndicatorChart;
 import org.hito.results.reading.RatedIndicator;
 import org.springframework.stereotype.Component;
 
-/** Pairs the chart of each measured indicator with the table of its values. */
+/** Builds, for the management report, a chart and a table of values for each indicator that has measurements. */
 @Component
 public class IndicatorFigures {
 

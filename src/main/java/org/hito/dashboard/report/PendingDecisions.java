@@ -21,7 +21,10 @@ import org.hito.workflow.task.TaskRow;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** What needs a decision: matters before a council, and projects that wait for their gate review. */
+/**
+ * Finds the decisions that initiatives are waiting for: matters before a council, and projects due for the review that ends
+ * a stage.
+ */
 @Component
 public class PendingDecisions {
 

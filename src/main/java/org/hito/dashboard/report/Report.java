@@ -3,7 +3,7 @@ package org.hito.dashboard.report;
 import java.util.List;
 
 /**
- * The content of the PDF and the workbook.
+ * The content of the management report on several initiatives, from which the PDF and the workbook are written.
  *
  * @param decisions the days whose decisions are listed
  */

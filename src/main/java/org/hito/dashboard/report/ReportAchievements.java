@@ -12,7 +12,7 @@ import org.hito.results.base.BaseCoverage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The achievements of a period, with the directors' comments.
+ * What firms gained from initiatives in a report's period (sales, joint purchases, services), with the directors' comments.
  *
  * @param total counts each firm once, however many initiatives it is in
  * @param fewSellers whether a total of sales covers fewer than five firms. Only the team and auditors get such a total

@@ -6,7 +6,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.hito.identity.People;
 import org.springframework.stereotype.Component;
 
-/** Tracks the progress of the report that each user requested last. */
+/** Tracks how far the generation of each user's latest report has come, for the progress page. */
 @Component
 public class ReportProgress {
 

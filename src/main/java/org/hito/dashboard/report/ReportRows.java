@@ -29,7 +29,10 @@ import org.hito.results.reading.RatedIndicator;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** The typed cells of each {@link ReportSection}. The PDF and the workbook both use them, so they cannot disagree. */
+/**
+ * Builds the rows of each table ({@link ReportSection}) of the management report. The PDF and the workbook both use them, so
+ * they cannot disagree.
+ */
 @Component
 class ReportRows {
 

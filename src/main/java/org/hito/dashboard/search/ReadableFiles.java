@@ -10,7 +10,10 @@ import org.hito.initiative.Team;
 import org.hito.initiative.document.ReadDocument;
 import org.springframework.stereotype.Component;
 
-/** Applies the read rule of files to search results. Outside the team it depends on the single file, and SQL cannot express it. */
+/**
+ * Removes from search results the files that the current user may not open. For users outside the initiative's team, access
+ * is decided file by file, which SQL cannot do.
+ */
 @Component
 class ReadableFiles {
 

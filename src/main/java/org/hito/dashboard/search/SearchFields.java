@@ -15,10 +15,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * All searchable texts of all record types.
+ * The searchable text fields of all record types, with a fast query for those that contain a search word.
  *
- * <p>A search is planned anew for its words, and planning it for every field takes far longer than running it. So a fixed statement,
- * whose plan PostgreSQL caches, first finds the few fields that contain a word at all.
+ * <p>PostgreSQL plans each search anew, and planning it for every field takes far longer than running it. So a fixed
+ * statement, whose plan is cached, first finds the few fields that contain the word at all.
  */
 @Component
 class SearchFields {
@@ -62,7 +62,7 @@ class SearchFields {
         return fields.obtain();
     }
 
-    /** The fields in which any record matches one of these {@code LIKE} patterns, whoever may read it. */
+    /** The fields in which any record matches one of these {@code LIKE} patterns, regardless of read permissions. */
     Set<Field> containing(List<String> patterns) {
         return jdbc.sql(sql.obtain())
                 .param(patterns.toArray(String[]::new))

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.platform.SearchPatterns;
 
-/** Corrects one wrong letter in a search, using only the words of the texts that it is given. */
+/** Corrects a one-letter typo in a search term, using the words of given texts as its dictionary. */
 record Spelling(SearchTerms terms) {
 
     private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{M}\\p{N}]+");

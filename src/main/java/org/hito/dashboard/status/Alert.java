@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A problem in one record, before it is rated.
+ * A problem that affects an initiative's status, such as an overdue action or a funding gap, before its severity is rated.
  *
  * @param extent calendar days overdue, or the unfunded percentage; 0 if the signal has no size
  * @param arguments for the signal's text; dates and amounts are formatted for the reader

@@ -13,7 +13,7 @@ import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.project.register.ProjectList;
 import org.springframework.stereotype.Component;
 
-/** Applies the read rules of years, projects and tasks to the status lines about them. */
+/** Filters the alerts and notes in an initiative's status to those about years, projects and tasks that the user may read. */
 @Component
 class AlertAccess {
 

@@ -19,7 +19,10 @@ import org.hito.results.reading.RatedIndicator;
 import org.hito.results.reading.Reading;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the problems in the records of one initiative. {@link Thresholds} decides how serious they are. */
+/**
+ * Finds the problems of one initiative, such as overdue work or a funding gap. {@link Thresholds} decides how serious they
+ * are.
+ */
 final class AlertFinder {
 
     private final StatusFacts facts;

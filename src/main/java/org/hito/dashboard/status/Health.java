@@ -11,7 +11,8 @@ import org.hito.finance.totals.FundingPeriod;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The status of an initiative. The levels are the same for every reader. The reasons name only records that the reader may see.
+ * How well an initiative is doing: a severity level overall and for each dimension, with reasons. The levels are the same
+ * for every reader. The reasons name only records that the reader may see.
  *
  * @param overall the worst level of the dimensions
  * @param dimensions always all five

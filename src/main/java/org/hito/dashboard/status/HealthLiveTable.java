@@ -11,7 +11,7 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.springframework.stereotype.Component;
 
-/** Declares the live table with the status of each initiative. */
+/** Declares the live table (a data feed for Excel and Power BI) with the status of each initiative. */
 @Component
 class HealthLiveTable implements RecordDeclaration {
 

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSourceResolvable;
 
 /**
- * A record with the moves of its due date.
+ * A milestone, plan action or pledge whose due date was changed, with those changes, as shown in an initiative's status.
  *
  * @param name an argument for {@link StatusTexts}
  * @param moves oldest first

@@ -4,7 +4,10 @@ import java.util.UUID;
 import org.hito.initiative.InitiativeAccess.Sight;
 import org.jspecify.annotations.Nullable;
 
-/** Says which readers of an initiative may also read the record behind an alert. */
+/**
+ * Who may see a status alert: everyone who sees the initiative, or only those with access to its council, year, project or
+ * team.
+ */
 record ReadRule(Kind kind, @Nullable UUID project) {
 
     enum Kind {

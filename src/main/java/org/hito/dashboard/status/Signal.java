@@ -1,6 +1,9 @@
 package org.hito.dashboard.status;
 
-/** A kind of problem. Regional decision tables refer to these names, so never rename one. */
+/**
+ * The kinds of problem that lower an initiative's status, such as an overdue milestone or a funding gap. Customised DMN
+ * decision tables refer to these names, so never rename one.
+ */
 enum Signal {
     MILESTONE_OVERDUE(Dimension.SCHEDULE),
     ANNUAL_REPORT_OVERDUE(Dimension.SCHEDULE),

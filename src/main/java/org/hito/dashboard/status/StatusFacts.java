@@ -16,7 +16,7 @@ import org.hito.results.reading.Reading;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The records that determine the status of one initiative, whoever the reader is.
+ * The records that determine the status of one initiative, the same for every reader.
  *
  * @param year null before the initiative operates and after it has closed
  */

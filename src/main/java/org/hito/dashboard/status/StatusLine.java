@@ -2,7 +2,7 @@ package org.hito.dashboard.status;
 
 import java.util.List;
 
-/** A sentence about one record, for those who may read that record. */
+/** A localisable sentence in an initiative's status, such as an alert about one record, with the rule for who may read it. */
 interface StatusLine {
 
     /** The message key. */

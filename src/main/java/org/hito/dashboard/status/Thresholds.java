@@ -7,8 +7,8 @@ import org.hito.workflow.engine.Decisions;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Rates the alerts of one request with the region's decision table, or with Hito's own for a signal that the region's does not name.
- * The table is looked up only if there is an alert.
+ * Rates how serious a status alert is, with the region's DMN decision table, or with Hito's default table for a kind of
+ * alert that the region's omits. An instance serves one request, and loads the table only if there is an alert.
  */
 final class Thresholds {
 

@@ -2,7 +2,10 @@ package org.hito.finance.accounting;
 
 import org.hito.spreadsheet.mapping.ImportField;
 
-/** What a column of an accounting file can hold. Its headings are the texts {@code AccountingField.<NAME>.also}. */
+/**
+ * The columns that an imported accounting spreadsheet can have. The headings that identify each are the texts
+ * {@code AccountingField.<NAME>.also}.
+ */
 public enum AccountingField {
     DAY,
     TYPE,

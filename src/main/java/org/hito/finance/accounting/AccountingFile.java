@@ -30,7 +30,7 @@ import org.hito.spreadsheet.value.VoidMark;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 
-/** Reads the rows of a mapped accounting file. It uses no database. */
+/** Parses the rows of an uploaded accounting spreadsheet, once its columns are mapped to fields. It uses no database. */
 final class AccountingFile {
 
     static final int MAX_ROWS = 2_000;

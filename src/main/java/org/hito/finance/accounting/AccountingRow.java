@@ -3,7 +3,7 @@ package org.hito.finance.accounting;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A row of the file that could be read.
+ * A successfully parsed receipt or expense from an imported accounting file.
  *
  * @param category null unless it is a project's shared expense
  */

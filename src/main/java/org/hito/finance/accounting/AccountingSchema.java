@@ -16,7 +16,10 @@ import org.hito.spreadsheet.table.Cell;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 
-/** The columns of an accounting file, and the questions about what the file leaves open. */
+/**
+ * Defines the columns of an imported accounting file, and the questions that the user must answer where the file is
+ * ambiguous.
+ */
 final class AccountingSchema implements ImportSchema {
 
     /** The contribution for rows that name no source. */

@@ -1,6 +1,9 @@
 package org.hito.finance.accounting;
 
-/** What the type cell of a row, or the column of its amount, says about the direction of the money. */
+/**
+ * Whether a row of an imported accounting file is marked as income, expense, debit or credit, by its type cell or by the
+ * column of its amount.
+ */
 enum EntrySide {
     INCOME,
     EXPENSE,

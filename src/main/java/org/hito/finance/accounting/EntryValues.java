@@ -12,7 +12,7 @@ import org.hito.finance.ledger.Movement;
 import org.hito.organisation.register.NormalisedNumbers;
 import org.jspecify.annotations.Nullable;
 
-/** What a row of the file and an entry of the ledger have in common. A text is empty if it is not given. */
+/** The values by which a row of an imported accounting file is compared with a ledger entry. A missing text is empty. */
 public record EntryValues(
         Movement.Kind kind,
         LocalDate day,

@@ -1,6 +1,9 @@
 package org.hito.finance.accounting;
 
-/** The options of the field {@code purpose} in the form of a project's shared expense. */
+/**
+ * The categories of a project's shared expense (one that no single contribution pays): the options of the form field
+ * {@code purpose}.
+ */
 enum ExpenseCategory {
     GOODS_AND_SERVICES,
     STUDIES,

@@ -13,7 +13,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Lets a workbook with several sheets have one that is read like an accounting file. */
+/** Imports receipts and expenses from one sheet of a larger workbook, in the same way as from a separate accounting file. */
 @Component
 public class LedgerSheets {
 

@@ -120,7 +120,7 @@ final class Reconciliation {
             pair(current, payment, rule);
             pair(earlier, payment, rule);
         }
-        // An earlier instalment of an invoice lies outside the file's dates.
+        // An earlier instalment of an invoice is outside the file's date range.
         pair(
                 current,
                 Facts::invoice,
@@ -149,7 +149,7 @@ final class Reconciliation {
         return kinds.contains(entry.kind()) && days.floor(entry.day()) != null && days.ceiling(entry.day()) != null;
     }
 
-    /** A row that names only a project also matches an expense that somebody charged to one of the project's contributions. */
+    /** A row that names only a project also matches an expense that was charged to one of the project's contributions. */
     private void pair(List<Candidate> candidates, Function<Facts, Object> key, BiPredicate<Facts, Facts> rule) {
         pair(candidates, key, rule, it -> Arrays.asList(it.contribution(), it.project()));
         pair(

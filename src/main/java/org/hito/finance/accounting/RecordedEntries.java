@@ -13,7 +13,10 @@ import org.hito.finance.ledger.LedgerFilter;
 import org.hito.platform.PageOf;
 import org.springframework.stereotype.Component;
 
-/** Loads the entries of an initiative, each with the values that its corrections replaced. */
+/**
+ * Loads an initiative's ledger entries for comparison with an imported accounting file, each with its values before any
+ * correction.
+ */
 @Component
 class RecordedEntries {
 

@@ -2,7 +2,10 @@ package org.hito.finance.accounting;
 
 import org.hito.spreadsheet.mapping.Message;
 
-/** Why a row of the file cannot be read. It is caught for each row. */
+/**
+ * Thrown if a row of an imported accounting file cannot be parsed. It is caught row by row, and carries the message for the
+ * user.
+ */
 final class RowProblem extends RuntimeException {
 
     private final transient Message text;

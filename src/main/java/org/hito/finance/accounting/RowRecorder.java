@@ -26,7 +26,10 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Records a new row with the command that a person would use, so that all its rules apply. */
+/**
+ * Records a row of an imported accounting file as a receipt or expense, with the same command as manual entry, so that all
+ * its rules apply.
+ */
 @Component
 class RowRecorder {
 

@@ -16,7 +16,7 @@ import org.hito.platform.NameNormaliser;
 import org.hito.platform.TaxId;
 import org.jspecify.annotations.Nullable;
 
-/** The contributions and projects of an initiative, and the rules that find the one that a row names. */
+/** Finds the contribution or project to which a row of an imported accounting file refers, among those of the initiative. */
 record Sources(List<Pledge> pledges, List<Project> projects) {
 
     record Project(UUID id, String name, String reference) {}

@@ -14,7 +14,10 @@ import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Deletes the annulled pledges of an organisation that is annulled too. The audit log and as-of views keep them. */
+/**
+ * Deletes an organisation's annulled pledges when the organisation itself is annulled as a mistaken entry. They remain in
+ * the audit log and in views of past dates.
+ */
 @Component
 class AnnulledPledges implements AnnulledUses {
 

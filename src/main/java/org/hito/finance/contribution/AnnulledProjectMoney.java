@@ -9,7 +9,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Deletes the annulled pledges and expenses of a project that is being removed. The audit log and as-of views keep them. */
+/**
+ * Deletes the annulled pledges and expenses of a project that is being removed. They remain in the audit log and in views of
+ * past dates.
+ */
 @Component
 public class AnnulledProjectMoney {
 

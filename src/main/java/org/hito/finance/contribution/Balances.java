@@ -12,7 +12,7 @@ import org.hito.organisation.register.NormalisedNumbers;
 import org.hito.platform.RequestCache;
 import org.springframework.stereotype.Component;
 
-/** Computes the one balance of a contribution: its receipts less its direct expenses and its share of its project's expenses. */
+/** Computes the balance of a contribution: its receipts less its direct expenses and its share of its project's expenses. */
 @Component
 public class Balances {
 

@@ -7,7 +7,10 @@ import org.hito.audit.Comparison;
 import org.hito.audit.record.AuditedRows;
 import org.hito.finance.ledger.LedgerEntry;
 
-/** Compares the changes and annulments of pledges and movements with their audit entries. */
+/**
+ * Detects tampering by comparing the stored changes and annulments of pledges, receipts and expenses with their audit
+ * entries.
+ */
 final class ChangeComparisons {
 
     private static final String PAGE = "/contributions/{id}";

@@ -129,8 +129,8 @@ public class Contributions {
 
     /**
      * Synchronises the stored contributions with those that a form lists. Repeating the call changes nothing. Contributions
-     * that the form no longer lists are dropped, unless they have receipts or expenses from elsewhere. A row that somebody
-     * has since corrected or annulled outside the form does not undo that change.
+     * that the form no longer lists are dropped, unless they have receipts or expenses from elsewhere. If a contribution has
+     * since been corrected or annulled outside the form, its row does not undo that change.
      */
     @Transactional(propagation = Propagation.MANDATORY)
     public void syncWithForm(UUID initiative, @Nullable UUID project, String form, Collection<PledgeTerms> told) {

@@ -10,7 +10,10 @@ import org.hito.platform.TaxId;
 import org.hito.workflow.task.Answers;
 import org.springframework.stereotype.Component;
 
-/** Finds the organisation that the field {@code contributor} names, by tax id or by name. */
+/**
+ * Finds the organisation that a user entered as {@code contributor} in a form, by tax id or by name, and registers it if the
+ * name is new.
+ */
 @Component
 class Contributors {
 

@@ -16,7 +16,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Fills the form in which a receipt or an expense was entered with its stored values. */
+/** Prefills the form of a receipt or an expense with its stored values, so that it can be corrected. */
 @Component
 class EntryForm {
 

@@ -15,7 +15,10 @@ import org.hito.platform.web.Amounts;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Refuses a correction or annulment that would leave direct expenses above receipts, or a project's expenses above its releases. */
+/**
+ * Rejects a correction or annulment of a ledger entry that would leave a contribution with more spent than received, or a
+ * project with more spent than was released to it.
+ */
 @Component
 class EntryLimits {
 

@@ -15,7 +15,7 @@ import org.hito.spreadsheet.upload.ImportProgress;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
 
-/** Annuls imported receipts and expenses. The director gets one notification, and not one for each. */
+/** Undoes an import by annulling its receipts and expenses. The director gets one notification in all. */
 @Component
 class EntryReversal implements ImportReversal {
 

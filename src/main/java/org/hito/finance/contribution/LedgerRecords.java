@@ -15,7 +15,10 @@ import org.hito.finance.ledger.Movement;
 import org.hito.finance.ledger.Spendings;
 import org.springframework.stereotype.Component;
 
-/** Declares the ledger: the page of an entry, and the live tables of pledges, receipts and expenses. */
+/**
+ * Declares the record types (entity metadata) of the ledger: the page of an entry, and the Excel and Power BI tables of
+ * pledges, receipts and expenses.
+ */
 @Component
 class LedgerRecords implements RecordDeclaration {
 

@@ -24,7 +24,10 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Validates and stores the receipts and direct expenses of a contribution. The caller holds its lock. */
+/**
+ * Validates and stores a movement (a receipt or a direct expense) of a contribution. The caller holds the contribution's
+ * lock.
+ */
 @Component
 class MoveContribution {
 

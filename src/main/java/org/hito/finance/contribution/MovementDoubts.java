@@ -8,7 +8,10 @@ import org.hito.platform.web.Amounts;
 import org.hito.platform.web.DateFormatter;
 import org.springframework.stereotype.Component;
 
-/** Raises plausibility warnings about a receipt or a direct expense that is about to be stored. */
+/**
+ * Warns the user if a new receipt or direct expense of a contribution looks implausible, for example above the pledge or the
+ * balance.
+ */
 @Component
 class MovementDoubts {
 

@@ -15,7 +15,10 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Fills the form {@code record-contribution} with a stored pledge. Its initiative, its project and its form cannot change. */
+/**
+ * Prefills the form {@code record-contribution} with a stored pledge, so that it can be corrected. Its initiative, its
+ * project and its form cannot change.
+ */
 @Component
 class PledgeForm {
 

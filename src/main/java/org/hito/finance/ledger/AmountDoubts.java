@@ -12,7 +12,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Raises the plausibility warnings that apply to all kinds of money. Call it before the new entry is stored. */
+/**
+ * Warns the user about an implausible pledge, receipt or expense, such as an amount far above the usual ones. Call it before
+ * the new entry is stored.
+ */
 @Component
 public class AmountDoubts {
 

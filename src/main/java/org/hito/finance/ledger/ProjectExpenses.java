@@ -13,7 +13,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Records the shared expenses of projects. The caller has locked the project and checked what its gates have released. */
+/**
+ * Records a project's shared expenses, which no single contribution pays. The caller has locked the project and checked that
+ * enough of its budget was released.
+ */
 @Component
 public class ProjectExpenses {
 

@@ -14,7 +14,10 @@ import org.hito.finance.allocation.AvailableCashRule.CashFlow;
 import org.hito.finance.allocation.AvailableCashRule.Share;
 import org.hito.finance.allocation.AvailableCashRule.SharedExpense;
 
-/** Applies {@link AvailableCashRule} to ledger entries. The order in which they were typed does not affect the result. */
+/**
+ * Divides the shared expenses of projects among the contributions that fund them, by applying {@link AvailableCashRule} to
+ * ledger entries. The order of entry does not affect the result.
+ */
 public final class SharedExpenses {
 
     /** The rule breaks ties by position, so the entries of a day are ordered by their content. */

@@ -22,7 +22,10 @@ import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 
-/** The director closes a year that has ended. From then on only the director changes its money, with reasons. */
+/**
+ * Closes the books of a past calendar year. From then on only the director may change that year's money entries, and must
+ * give a reason.
+ */
 @CommandRoute(
         name = "close-financial-year",
         summary = "Close the money of a past year",

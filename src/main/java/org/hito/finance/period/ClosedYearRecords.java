@@ -9,7 +9,7 @@ import org.hito.audit.record.RecordType;
 import org.hito.audit.record.RetentionClass;
 import org.springframework.stereotype.Component;
 
-/** Declares closed years, and the audit entries about changes to them. */
+/** Declares the record types (entity metadata) for closed financial years, and the audit entries about changes to them. */
 @Component
 class ClosedYearRecords implements RecordDeclaration {
 

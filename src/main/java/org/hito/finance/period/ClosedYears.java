@@ -10,7 +10,7 @@ import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Reads and stores closed years. The caller checks who may see the initiative. */
+/** Reads and stores the years whose books an initiative has closed. The caller checks who may see the initiative. */
 @Component
 public class ClosedYears {
 

@@ -10,7 +10,7 @@ import org.hito.initiative.TeamRole;
 import org.hito.workflow.task.InAppNotifications;
 import org.springframework.stereotype.Component;
 
-/** Notifies the director when somebody else annuls or corrects money. */
+/** Notifies the director when another user annuls or corrects a financial record. */
 @Component
 public class DirectorMoneyNotifier {
 

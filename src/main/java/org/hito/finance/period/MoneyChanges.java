@@ -19,7 +19,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Every entry, correction and annulment of money is announced here first. This protects closed years. */
+/**
+ * Rejects a change to the money of a closed financial year, unless the director makes it and gives a reason. Every entry,
+ * correction and annulment of money calls it first, and it publishes {@link MoneyChanged}.
+ */
 @Component
 public class MoneyChanges {
 

@@ -17,7 +17,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Lets the director reopen a year, by annulling its closing. */
+/** Lets the director reopen a closed financial year, by annulling the record that closed it. */
 @Component
 class YearReopening implements Annullable<ClosedYear> {
 

@@ -19,7 +19,10 @@ import org.hito.platform.past.AsOfReader;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** What firms owe and paid for services. Only the team and auditors read single charges; councils and advisers see totals. */
+/**
+ * Reads what firms owe and have paid for services. Only the team and auditors read single charges; councils and advisers see
+ * totals.
+ */
 @Component
 public class ChargeList implements SubjectLoader<Charge> {
 

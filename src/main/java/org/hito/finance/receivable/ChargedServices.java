@@ -4,7 +4,10 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.UUID;
 
-/** The deliveries of services that have a price. The view {@code finance_charge} lists them, and the firms module changes them. */
+/**
+ * Lets the finance module correct or write off the price of a service delivered to a firm. Implemented by the firms module,
+ * which owns the deliveries; the view {@code finance_charge} lists them.
+ */
 public interface ChargedServices {
 
     /** The table that keeps the earlier versions of a delivery. */

@@ -4,11 +4,11 @@ import java.math.BigDecimal;
 import org.hito.organisation.register.NormalisedNumbers;
 
 /**
- * An initiative's income from paid services, in one currency. It counts in no total of contributions.
+ * An initiative's income from paid services, in one currency. It is not included in the totals of contributions.
  *
  * @param charged all that firms were to pay, without what was written off
- * @param paid what came of it
- * @param overdue what did not come by its day
+ * @param paid how much of it was paid
+ * @param overdue how much is unpaid after its due date
  */
 public record Earned(String currency, BigDecimal charged, BigDecimal paid, BigDecimal overdue) {
 

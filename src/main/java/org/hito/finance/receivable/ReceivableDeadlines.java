@@ -3,7 +3,7 @@ package org.hito.finance.receivable;
 import org.hito.workflow.deadline.DeadlineSource;
 import org.springframework.stereotype.Component;
 
-/** Services that a firm still has to pay for. */
+/** Supplies the due dates of the charges that firms still have to pay for services. */
 @Component
 class ReceivableDeadlines implements DeadlineSource {
 

@@ -7,7 +7,7 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.springframework.stereotype.Component;
 
-/** Declares the live tables of charges and payments. */
+/** Declares the live tables (data feeds for Excel and Power BI) of charges and payments. */
 @Component
 class ReceivableLiveTables implements RecordDeclaration {
 

@@ -9,7 +9,7 @@ import org.hito.finance.contribution.InKind;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One contribution in the period.
+ * The amounts of one contribution in a funder's financial statement: pledged, received, spent and left in the period.
  *
  * @param inKind null for cash
  * @param pledged without the part that was written off by the end of the period

@@ -14,7 +14,8 @@ import org.hito.organisation.register.NormalisedNumbers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a funder knows of an issued period: the statement's own figures, and the differences that later statements reported.
+ * The amounts that a funder was last given for one period: those of the issued statement, and the corrections that later
+ * statements reported. The ledger is compared with them.
  *
  * @param reported the differences of earlier statements that this one listed
  */

@@ -8,7 +8,7 @@ import java.util.UUID;
 import org.hito.finance.ledger.LedgerEntry;
 import org.jspecify.annotations.Nullable;
 
-/** A receipt or an expense as it was recorded, with its whole amount. */
+/** A receipt or an expense in a funder's financial statement, with its whole amount rather than the funder's share. */
 @Schema(name = "StatementEntry")
 public record Entry(
         UUID id,

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One amount of a statement. Issued statements store these as JSON, so the component names are permanent.
+ * One amount in a funder's financial statement. Issued statements store these as JSON, so the component names are permanent.
  *
  * @param purpose of the contribution, which may be annulled later
  */

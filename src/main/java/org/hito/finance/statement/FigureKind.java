@@ -1,6 +1,9 @@
 package org.hito.finance.statement;
 
-/** The amounts of an issued statement that are compared with the ledger. All others follow from them. */
+/**
+ * The kinds of amount in a funder's issued statement that are later compared with the ledger. All other amounts are derived
+ * from them.
+ */
 public enum FigureKind {
     PLEDGED,
     OPENING_BALANCE,

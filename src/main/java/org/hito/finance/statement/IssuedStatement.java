@@ -7,7 +7,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A statement whose files are stored as they were issued.
+ * A financial statement that was issued to a funder. Its files are stored unchanged.
  *
  * @param number counts the statements of all funders
  * @param organisation the funder, or the organisation that it was merged into

@@ -25,7 +25,10 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Stores issued statements, and reads them for auditors and for those who are in the teams of all their initiatives. */
+/**
+ * Stores the financial statements issued to funders. Auditors may read one, as may users who are in the team of every
+ * initiative that it covers.
+ */
 @Component
 public class IssuedStatements {
 

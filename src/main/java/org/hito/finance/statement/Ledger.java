@@ -22,7 +22,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.LinkedMultiValueMap;
 import org.springframework.util.MultiValueMap;
 
-/** Receipts and expenses with the shared expenses divided. It computes balances without reading the database. */
+/**
+ * Computes the accounts and balances of a funder's statement from receipts and expenses, dividing shared project expenses
+ * among the funders. It reads no database.
+ */
 public final class Ledger {
 
     /** @param endedOn the last day of its project or its initiative, or null */

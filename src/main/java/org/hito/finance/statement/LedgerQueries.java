@@ -15,7 +15,7 @@ import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Reads the records behind a statement, with one query for each kind. */
+/** Loads the pledges, receipts and expenses for a funder's financial statement, with one query for each kind. */
 @Component
 public class LedgerQueries {
 
@@ -44,7 +44,7 @@ public class LedgerQueries {
                 .list();
     }
 
-    /** The same for these initiatives, whoever the current user is. */
+    /** Returns the funder's pledges in these initiatives, regardless of the current user. */
     List<Pledge> pledgesIn(UUID funder, List<UUID> initiatives) {
         return select(funder, "initiative = ANY (:initiatives)", Integer.MAX_VALUE)
                 .param("initiatives", initiatives.toArray(UUID[]::new))

@@ -5,7 +5,7 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 
 /**
- * A change of a contribution's balance.
+ * A line in a funder's financial statement: one change of a contribution's balance.
  *
  * @param day for a share, it can be later than the day of its expense
  * @param amount the funder's part of the entry; negative where a share is reversed

@@ -10,7 +10,10 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Annuls an issued statement. Its files stay. The differences that it reported count as unreported again. */
+/**
+ * Annuls a financial statement that was issued to a funder. Its files remain. The corrections of earlier statements that it
+ * listed count as unreported again.
+ */
 @Component
 class StatementAnnulment implements Annullable<IssuedStatement> {
 

@@ -60,7 +60,7 @@ public class StatementDifferences {
                 .toList();
     }
 
-    /** All differences in one initiative that no statement has reported, whoever the current user is. */
+    /** All differences in one initiative that no statement has reported, regardless of the current user. */
     List<StatementDifference> unreported(UUID funder, UUID initiative) {
         return compare(funder, baselines(funder), List.of(initiative));
     }

@@ -10,7 +10,10 @@ import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.springframework.stereotype.Component;
 
-/** Says who may issue and annul statements. A closed initiative still owes its funders a last statement, so its status does not count. */
+/**
+ * Decides who may issue and annul funders' financial statements. This is allowed in a closed initiative too, because its
+ * funders need a last statement.
+ */
 @Component
 public class StatementIssuers {
 

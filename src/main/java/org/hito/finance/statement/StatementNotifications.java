@@ -21,8 +21,8 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Maintains one notification in a team's task list for each funder whose issued statements have differences that it has not
- * been sent.
+ * Notifies an initiative's team when the ledger has changed since a funder's statement was issued: one notification per
+ * funder, until the differences are reported to it.
  */
 @Component
 public class StatementNotifications {

@@ -14,8 +14,8 @@ import org.hito.audit.record.RetentionClass;
 import org.springframework.stereotype.Component;
 
 /**
- * Declares issued statements. One can cover several initiatives, so its entries are in the system log, where only auditors read
- * them.
+ * Declares the record type (entity metadata) for funders' issued statements. One can cover several initiatives, so its audit
+ * entries are in the system log, which only auditors read.
  */
 @Component
 class StatementRecords implements RecordDeclaration {

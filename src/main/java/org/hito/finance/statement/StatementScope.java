@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.format.annotation.DateTimeFormat;
 import org.springframework.web.util.UriComponentsBuilder;
 
-/** What a statement covers. A null component sets no limit. */
+/** The filter that selects the period and the contributions of a funder's financial statement. A null component sets no limit. */
 public record StatementScope(
         @Parameter(description = "First day of the period") @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable
                 LocalDate from,

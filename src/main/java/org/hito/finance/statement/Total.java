@@ -3,7 +3,7 @@ package org.hito.finance.statement;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.math.BigDecimal;
 
-/** The sums of the {@link Account} fields of the same names. */
+/** The totals of a funder's financial statement in one currency: the sums of the {@link Account} fields of the same names. */
 @Schema(name = "StatementTotal")
 public record Total(
         String currency,

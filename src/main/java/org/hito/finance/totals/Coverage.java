@@ -7,8 +7,8 @@ import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.ResourcePlan;
 
 /**
- * How far the pledges and receipts for an initiative itself cover its need. Other currencies do not count, because Hito
- * never converts money. Nor do contributions to projects, which have their own budgets.
+ * How much of an initiative's operating budget is covered by pledges and by receipts. Other currencies do not count, because
+ * Hito never converts money. Nor do contributions to projects, which have their own budgets.
  *
  * @param missing the amount not yet pledged
  */

@@ -10,7 +10,10 @@ import org.springframework.core.annotation.Order;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Pledges and charges prevent the annulment of their initiative. Every other entry belongs to one of them, or to a project. */
+/**
+ * Lists the pledges and service charges that prevent an initiative from being annulled as a mistaken entry. Receipts,
+ * expenses and payments are not listed, because each belongs to one of these or to a project.
+ */
 @Component
 @Order(3)
 class DependentMoney implements InitiativeDependents {

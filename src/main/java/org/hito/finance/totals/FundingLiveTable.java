@@ -14,7 +14,10 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.springframework.stereotype.Component;
 
-/** Declares the live table with the cumulative totals of each initiative and currency. */
+/**
+ * Declares the live table (a data feed for Excel and Power BI) with the cumulative money totals of each initiative and
+ * currency.
+ */
 @Component
 class FundingLiveTable implements RecordDeclaration {
 

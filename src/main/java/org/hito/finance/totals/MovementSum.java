@@ -8,7 +8,7 @@ import org.hito.finance.ledger.Movement;
 import org.hito.platform.NameNormaliser;
 import org.jspecify.annotations.Nullable;
 
-/** The sum of the entries that agree in all other components. */
+/** The total of the receipts or expenses that have the same initiative, contribution, year, currency and budget line. */
 record MovementSum(
         UUID initiative,
         @Nullable UUID contribution,

@@ -5,7 +5,10 @@ import java.util.Collection;
 import org.hito.finance.contribution.Contribution;
 import org.hito.organisation.register.NormalisedNumbers;
 
-/** The totals of contributions in one currency. {@link Contribution#pledged} defines what counts as promised. */
+/**
+ * The promised, received and spent totals of contributions in one currency. {@link Contribution#pledged} defines what counts
+ * as promised.
+ */
 public record Sum(BigDecimal promised, BigDecimal received, BigDecimal spent) {
 
     static final Sum ZERO = new Sum(BigDecimal.ZERO, BigDecimal.ZERO, BigDecimal.ZERO);

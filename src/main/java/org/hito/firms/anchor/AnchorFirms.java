@@ -11,7 +11,10 @@ import org.hito.platform.NotFound;
 import org.hito.platform.past.AsOfReader;
 import org.springframework.stereotype.Component;
 
-/** Reads anchor firms. Trade between firms is visible only to the initiative's team and auditors. */
+/**
+ * Reads an initiative's anchor firms: large firms that help smaller ones grow by trading with them. Only the team and
+ * auditors may see them.
+ */
 @Component
 public class AnchorFirms implements SubjectLoader<AnchorFirm> {
 

@@ -16,7 +16,10 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
-/** Shows on a firm's page its anchor firms, and the firms for which it is an anchor. */
+/**
+ * Shows on a firm's page the anchor firms (large trading partners) that help it grow, and the firms that it helps as an
+ * anchor.
+ */
 @Component
 @Order(5)
 class AnchorLinksOfFirm implements OrganisationProfileSource {

@@ -5,7 +5,7 @@ import java.util.UUID;
 import org.hito.initiative.ClusterMapLink;
 import org.springframework.stereotype.Component;
 
-/** Links the cluster map to the anchor firms. */
+/** Adds a link to the page of anchor firms to the toolbar of an initiative's cluster map. */
 @Component
 class AnchorMapLink implements ClusterMapLink {
 

@@ -8,7 +8,7 @@ import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
 import org.springframework.stereotype.Component;
 
-/** Declares anchor firms and their linked firms. */
+/** Declares the record types (entity metadata) for anchor firms and the smaller firms that they help to grow. */
 @Component
 class AnchorRecords implements RecordDeclaration {
 

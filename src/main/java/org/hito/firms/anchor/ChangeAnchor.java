@@ -20,7 +20,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Replaces the linked firms of an anchor firm. Without any, it is no longer an anchor. */
+/** Replaces the list of smaller firms that an anchor firm helps to grow. With an empty list, it is no longer an anchor firm. */
 @CommandRoute(
         name = "name-anchor",
         summary = "Replace the firms linked to an anchor firm; an empty list ends its anchor status",

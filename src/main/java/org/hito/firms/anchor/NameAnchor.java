@@ -21,7 +21,7 @@ import org.hito.workflow.task.FormPrefill;
 import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpStatus;
 
-/** Records an anchor firm and the firms that it helps to grow. */
+/** Records that a large firm is an anchor firm, and which smaller firms it helps to grow. */
 @Order(1)
 @CommandRoute(
         name = "name-anchor",

@@ -24,7 +24,10 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;
 
-/** Connects attendance lists to the common import flow. The scope is the event, and the stored upload is the preview. */
+/**
+ * Connects the attendance lists of firm events to the common spreadsheet import. Each import belongs to one event, and the
+ * stored upload serves as its preview.
+ */
 @Component
 public class AttendanceImporter implements Importer, SubjectLoader<Upload> {
 
@@ -54,7 +57,7 @@ public class AttendanceImporter implements Importer, SubjectLoader<Upload> {
                 batch -> "/initiatives/" + batch.owner() + "/encounters");
     }
 
-    /** Whoever may check firms in may import their attendance. */
+    /** Anyone who may check firms in may import their attendance. */
     public Permission permission(FirmEvent event) {
         return team.permission(event.initiative())
                 .unless(

@@ -29,8 +29,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Records or corrects the result of one commitment. The process task uses the same form for all commitments that are
- * due on one day.
+ * Records or corrects whether an organisation fulfilled one commitment. The process task uses the same form for all
+ * commitments that are due on one day.
  */
 @CommandRoute(
         name = "check-commitments",

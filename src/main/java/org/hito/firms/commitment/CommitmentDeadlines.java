@@ -3,7 +3,7 @@ package org.hito.firms.commitment;
 import org.hito.workflow.deadline.DeadlineSource;
 import org.springframework.stereotype.Component;
 
-/** The last day of an organisation's commitment, which the director may want to renew. */
+/** Supplies the end dates of organisations' commitments as deadlines, so that the director can renew them. */
 @Component
 class CommitmentDeadlines implements DeadlineSource {
 

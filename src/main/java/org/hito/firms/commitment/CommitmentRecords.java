@@ -80,7 +80,10 @@ class CommitmentRecords implements RecordDeclaration {
                 .comparedBy(this::comparisons));
     }
 
-    /** A result links to its commitment, and to the earlier result that it corrects. Both are open to whoever reads the entry. */
+    /**
+     * A result links to its commitment, and to the earlier result that it corrects. Anyone who can read the entry can open
+     * both.
+     */
     private List<Link> links(HistoryEntry entry) {
         AuditStream stream = new AuditStream(entry.stream());
         Optional<UUID> commitment = EntryLinks.id(entry, COMMITMENT);

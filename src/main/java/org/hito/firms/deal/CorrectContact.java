@@ -18,7 +18,7 @@ import org.hito.workflow.task.FormPrefill;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Corrects or removes a contact that was agreed at a firm event. */
+/** Corrects or removes the record that two parties at a firm event agreed to follow up. */
 @CommandRoute(
         name = "correct-contact",
         summary = "Correct or remove an agreed contact",

@@ -21,8 +21,8 @@ import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
 
 /**
- * Corrects or removes a direct deal. It has its own route, because the response of {@link CorrectDeal} always names a firm
- * event.
+ * Corrects or removes a sale that did not result from a firm event. It has its own route, because the response of
+ * {@link CorrectDeal} always names an event.
  */
 @CommandRoute(
         name = "correct-direct-deal",

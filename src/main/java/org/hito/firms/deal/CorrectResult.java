@@ -22,7 +22,8 @@ import org.hito.workflow.task.FormPrefill;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Corrects or removes a result of a firm event, and stores its previous values with the reasons.
+ * The base of the commands that correct or remove a sale or an agreed contact from a firm event. It stores the previous
+ * values with the reason.
  *
  * @param <T> the type of result
  * @param <F> its form

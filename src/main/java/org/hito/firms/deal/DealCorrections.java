@@ -16,7 +16,10 @@ import org.hito.workflow.task.FormPrefill;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Adapts the form of a sale to its origin, and applies the rules under which it was recorded. */
+/**
+ * Prefills and validates the form that corrects a sale. The fields and rules depend on its origin: a firm event, the firm's
+ * own report or a direct sale.
+ */
 @Component
 class DealCorrections {
 

@@ -11,7 +11,7 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
-/** Reports agreed contacts and deals as proof that a firm event took place. */
+/** Lists the sales and agreed contacts recorded for a firm event, as evidence that the event took place. */
 @Component
 @Order(2)
 class DealsAsEventProof implements FirmEventProof {

@@ -9,7 +9,7 @@ import org.hito.firms.need.Contentment;
 import org.hito.platform.CommunityCalendar;
 import org.springframework.stereotype.Component;
 
-/** Supplies the ratings that firms gave after firm events as engagement signals. */
+/** Supplies the ratings that firms gave after firm events, as input for estimating which firms may leave the initiative. */
 @Component
 class EventFeedbackSignals implements EngagementSignalSource {
 

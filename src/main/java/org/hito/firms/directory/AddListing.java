@@ -17,7 +17,7 @@ import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
 import org.springframework.http.HttpStatus;
 
-/** The team lists a firm on its behalf, and records how and when the firm agreed. */
+/** Adds a firm's offers and requests to the business directory on its behalf, and records how and when the firm agreed. */
 @CommandRoute(
         name = "add-listing",
         summary = "List a firm in the directory, with its agreement",

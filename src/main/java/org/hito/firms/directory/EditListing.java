@@ -10,7 +10,7 @@ import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
 
-/** The team changes a listing on the firm's behalf. */
+/** Lets the team change a firm's entry in the business directory on the firm's behalf. */
 @CommandRoute(
         name = "edit-listing",
         summary = "Change a firm's listing, with its agreement",

@@ -9,7 +9,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What a firm offers and seeks, with the record of its agreement to be listed.
+ * A firm's entry in the initiative's business directory: what it offers and seeks, and its consent to be listed.
  *
  * @param at the time of the last change
  */

@@ -8,7 +8,10 @@ import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
 import org.springframework.stereotype.Component;
 
-/** Declares listings. Firms read them only through {@link OwnDirectory}. */
+/**
+ * Declares the record type (entity metadata) for firms' entries in the business directory. Firms read them only through
+ * {@link OwnDirectory}.
+ */
 @Component
 class ListingRecords implements RecordDeclaration {
 

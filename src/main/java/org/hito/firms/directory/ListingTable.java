@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Stores listings and logs their changes. Callers check access. */
+/** SQL access to firms' entries in the business directory; it also logs their changes. Callers check access. */
 @Component
 class ListingTable {
 

@@ -9,7 +9,7 @@ import org.hito.platform.PageOf;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** The directory as the team and auditors read it. */
+/** Searches and loads the business directory (what firms offer and seek) for the initiative's team and auditors. */
 @Component
 public class Listings implements SubjectLoader<Listing> {
 

@@ -15,7 +15,10 @@ import org.hito.platform.PageOf;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** The directory as a firm's account reads it. It exists only while the firm participates and the initiative is open. */
+/**
+ * Searches and loads the business directory (what firms offer and seek) for a signed-in firm. The firm has access only while
+ * it participates and the initiative is open.
+ */
 @Component
 public class OwnDirectory implements SubjectLoader<OwnDirectory.Participant> {
 

@@ -12,7 +12,7 @@ import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.StartFormPage;
 import org.springframework.ui.Model;
 
-/** A firm's own account publishes or changes its listing. */
+/** Lets a signed-in firm publish or change its own entry in the business directory. */
 @OpenToFirms
 @CommandRoute(
         name = "publish-own-listing",

@@ -9,7 +9,7 @@ import org.hito.identity.OpenToFirms;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 
-/** A firm's own account withdraws its listing, also while the initiative is on hold. */
+/** Lets a signed-in firm withdraw its own entry from the business directory, also while the initiative is on hold. */
 @OpenToFirms
 @CommandRoute(
         name = "withdraw-own-listing",

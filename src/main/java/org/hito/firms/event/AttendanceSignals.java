@@ -13,7 +13,10 @@ import org.hito.firms.leaving.EngagementSignalSource;
 import org.hito.platform.CommunityCalendar;
 import org.springframework.stereotype.Component;
 
-/** Supplies engagement signals from firm events: attending counts as a benefit, and declining as a rejected offer. */
+/**
+ * Supplies event attendance as input for estimating which firms may leave: attending counts as a benefit, and declining as a
+ * rejected offer.
+ */
 @Component
 class AttendanceSignals implements EngagementSignalSource {
 

@@ -10,7 +10,10 @@ import org.hito.workflow.engine.Processes;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Makes sure that correcting or annulling an event never leaves its guests misinformed. */
+/**
+ * Rejects a correction or annulment of a firm event that would bypass notifying its guests, such as a new place for an open
+ * event. Ends the process of an annulled event.
+ */
 @Component
 class FirmEventCorrections {
 

@@ -23,8 +23,8 @@ import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Checks in the firms of an imported list, and can undo that. An imported mark has no time, so any mark at check-in
- * overrides it and counts as a later change.
+ * Checks in the firms of an imported attendance list, and can undo that import. An imported check-in has no time, so any
+ * check-in made at the event overrides it and counts as a later change.
  */
 @Component
 public class ImportedGuests implements ImportReversal {
@@ -139,7 +139,7 @@ public class ImportedGuests implements ImportReversal {
                 .list();
     }
 
-    /** Whoever sees the import sees its event. */
+    /** Anyone who can see the import can see its event. */
     @Override
     public Optional<Link> link(UUID record) {
         return jdbc.sql(

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 
-/** Assigns each meeting the first time slot in which both firms are free. */
+/** Schedules the one-to-one meetings at a firm event: each gets the first time slot in which both firms are free. */
 final class Turns {
 
     private Turns() {}

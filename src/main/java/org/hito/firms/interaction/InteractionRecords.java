@@ -20,7 +20,7 @@ import org.hito.workflow.task.FormPrefill;
 import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;
 
-/** Declares visits and calls. */
+/** Declares the record type (entity metadata) for the team's visits and calls to firms. */
 @Component
 class InteractionRecords implements RecordDeclaration {
 

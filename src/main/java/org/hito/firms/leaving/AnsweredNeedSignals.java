@@ -11,7 +11,10 @@ import org.hito.firms.need.Needs;
 import org.hito.platform.CommunityCalendar;
 import org.springframework.stereotype.Component;
 
-/** Supplies engagement signals from needs: an answer counts as a benefit, and the firm's rating of it is a further signal. */
+/**
+ * Supplies answered needs as input for estimating which firms may leave: an answer counts as a benefit, and the firm's
+ * rating of it is a further signal.
+ */
 @Component
 class AnsweredNeedSignals implements EngagementSignalSource {
 

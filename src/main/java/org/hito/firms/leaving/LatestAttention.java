@@ -6,7 +6,10 @@ import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** The latest service, visit or call that each firm has received. */
+/**
+ * Supplies the date of each firm's latest service, visit or call, as input for estimating which firms may leave the
+ * initiative.
+ */
 @Component
 class LatestAttention implements EngagementSignalSource {
 

@@ -13,7 +13,10 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.NameNormaliser;
 import org.springframework.stereotype.Component;
 
-/** Supplies engagement signals from projects: being a partner in a running project counts as a benefit today. */
+/**
+ * Supplies project partnerships as input for estimating which firms may leave: being a partner in a running project counts
+ * as a current benefit.
+ */
 @Component
 class ProjectPartnerSignals implements EngagementSignalSource {
 

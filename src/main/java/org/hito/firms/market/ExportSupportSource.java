@@ -9,7 +9,7 @@ import java.util.UUID;
  */
 interface ExportSupportSource {
 
-    /** Such as {@code SERVICE}, with a text {@code ExportSupportSource.<KIND>}. */
+    /** Such as {@code SERVICE}, with a text {@code WhatHelped.<KIND>}. */
     String kind();
 
     /** Returns the initiative's past and current activities, newest first, for a user who may record in it. */

@@ -17,7 +17,7 @@ import org.hito.workflow.task.FormPrefill;
 import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;
 
-/** Declares the steps of firms in markets abroad. */
+/** Declares the record type (entity metadata) for the stages that firms reach in foreign markets. */
 @Component
 class MarketStepRecords implements RecordDeclaration {
 

@@ -1,6 +1,6 @@
 package org.hito.firms.need;
 
-/** A firm's rating of the answer to its need, or of a firm event. */
+/** How satisfied a firm is with the response to its need, or with a firm event. */
 public enum Contentment {
     CONTENT,
     PARTLY,

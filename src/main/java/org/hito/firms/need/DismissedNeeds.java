@@ -8,7 +8,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Remembers the rows of phase forms whose needs were annulled or corrected, so that saving the form does not undo that. */
+/**
+ * Remembers the firms' needs that came from a phase's form and were later annulled or corrected, so that saving the form
+ * again does not restore them.
+ */
 @Component
 class DismissedNeeds {
 

@@ -7,7 +7,10 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.springframework.stereotype.Component;
 
-/** Declares the live table of needs, each with its latest answer and the outcome of that answer. */
+/**
+ * Declares the live table (a data feed for Excel and Power BI) of firms' needs, each with its latest answer and that
+ * answer's outcome.
+ */
 @Component
 class NeedLiveTable implements RecordDeclaration {
 

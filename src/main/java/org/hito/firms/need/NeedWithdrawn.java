@@ -2,5 +2,8 @@ package org.hito.firms.need;
 
 import java.util.UUID;
 
-/** A need is about to be annulled, or assigned to another firm. Its present firm must no longer be asked about it. */
+/**
+ * Published before a firm's need is annulled or reassigned to another firm, so that its present firm is no longer asked
+ * about it.
+ */
 public record NeedWithdrawn(UUID need) {}

@@ -15,7 +15,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Creates needs from the rows of phase forms, so that nobody has to enter them again. */
+/**
+ * Creates need records from the firms' needs entered in a phase's form, and keeps them in step with that form, so that
+ * nobody enters them twice.
+ */
 @Component
 public class PhaseNeeds {
 

@@ -7,7 +7,7 @@ import org.hito.firms.leaving.EngagementSignal.Kind;
 import org.hito.firms.leaving.EngagementSignalSource;
 import org.springframework.stereotype.Component;
 
-/** Supplies engagement signals from networks: taking part in a network's activity counts as a benefit. */
+/** Supplies the activity of firm networks as input for estimating which firms may leave: taking part counts as a benefit. */
 @Component
 class NetworkActivitySignals implements EngagementSignalSource {
 

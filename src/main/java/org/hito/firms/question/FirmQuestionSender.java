@@ -27,7 +27,8 @@ import org.springframework.transaction.annotation.Transactional;
 
 /**
  * Sends a question to a firm. A contact who has consented gets a mail with a secret link. If there is no such contact, or
- * mail is not set up, the team gets a task to call the firm (Ley 1581 of 2012).
+ * mail is not set up, the team gets a task to call the firm. Colombia's data protection law (Ley 1581 of 2012) requires the
+ * consent.
  */
 @Component
 public class FirmQuestionSender {

@@ -17,7 +17,10 @@ import org.hito.workflow.task.Answers;
 import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;
 
-/** Declares referrals, which are as confidential as needs. */
+/**
+ * Declares the record type (entity metadata) for referrals of firms' needs to banks and other institutions. They are as
+ * confidential as the needs.
+ */
 @Component
 class ReferralRecords implements RecordDeclaration {
 

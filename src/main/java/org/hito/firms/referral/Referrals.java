@@ -6,7 +6,7 @@ import org.hito.firms.need.Need;
 import org.hito.register.Register;
 import org.springframework.stereotype.Component;
 
-/** Reads the referrals of needs. Whoever may read a need may read its referrals. */
+/** Reads the referrals of needs. Anyone who may read a need may read its referrals. */
 @Component
 public class Referrals {
 

@@ -27,7 +27,10 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Corrects and annuls deliveries. The price and the due date are corrected on the charge. */
+/**
+ * Configures how the record of a service delivered to a firm is corrected or annulled. Its price and due date are corrected
+ * on the charge instead.
+ */
 @Component
 class DeliveryRegister {
 

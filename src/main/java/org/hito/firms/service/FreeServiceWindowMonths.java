@@ -6,7 +6,10 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
-/** The setting for the number of months in which a firm cannot receive another free service of the same line. */
+/**
+ * The setting for the number of months in which a firm cannot receive another free service in the same category, such as
+ * training.
+ */
 @Component
 @Order(62)
 class FreeServiceWindowMonths extends NumberSetting {

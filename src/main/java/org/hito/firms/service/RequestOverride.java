@@ -33,8 +33,8 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Asks the council to allow that a firm receives a free service of the same line again, and stores the decision. The
- * request is a strategic item (Q28). The next delivery of that service to that firm uses up a grant.
+ * Asks the council to let a firm receive a second free service in the same category, and stores the decision. The request
+ * counts as a strategic matter (Q28). An approval is valid for one delivery of that service to that firm.
  */
 @CommandRoute(
         name = "request-override",

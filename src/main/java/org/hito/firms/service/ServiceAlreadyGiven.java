@@ -6,7 +6,10 @@ import java.util.UUID;
 import org.hito.platform.ProblemException;
 import org.springframework.http.HttpStatus;
 
-/** Thrown if a firm already received a free service of the same line within the window. Names the earlier delivery. */
+/**
+ * Thrown if a firm recently received a free service in the same category, so that it cannot get another yet. Names the
+ * earlier delivery.
+ */
 public class ServiceAlreadyGiven extends ProblemException {
 
     /** The earlier delivery. Only the name of its initiative is included, because the caller may have no access to it. */

@@ -1,6 +1,9 @@
 package org.hito.firms.service;
 
-/** The area in which a service strengthens a firm. The method mentions lines but names none, so these are Hito's own choice. */
+/**
+ * The category of a service to firms, such as training or consulting. The chamber's method mentions such lines of service
+ * but names none, so these are Hito's own choice.
+ */
 public enum ServiceLine {
     TRAINING,
     CONSULTING,

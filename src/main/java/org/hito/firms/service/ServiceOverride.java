@@ -5,7 +5,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request for the council's exception that lets a firm receive a free service of the same line again.
+ * A request for the council's exception that lets a firm receive a second free service in the same category.
  *
  * @param earlier the delivery that blocks it
  * @param item the council's matter

@@ -1,7 +1,7 @@
 package org.hito.form.activity;
 
 /**
- * A CIIU class of economic activity.
+ * An entry of CIIU, Colombia's standard classification of economic activities.
  *
  * @param code four digits
  * @param name the official name

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.platform.NameNormaliser;
 
-/** Searches the CIIU classes of economic activity by name, so that users need not know the codes. */
+/** Searches CIIU, Colombia's standard classification of economic activities, by name, so that users need not know the codes. */
 public final class ActivityClasses {
 
     private static final int CODE = 4;

@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads CIIU codes as people and registers write them. */
+/** Parses the codes of CIIU, Colombia's classification of economic activities, as people and registers write them. */
 public final class ActivityCodes {
 
     private static final Pattern CLASS =

@@ -8,7 +8,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hito.platform.SearchPatterns;
 
-/** The month names, years and separators that days and periods share. Patterns apply to {@linkplain #normalise normalised} text. */
+/**
+ * The month names and regular expressions that the parsers of dates and periods share. Patterns apply to {@linkplain
+ * #normalise normalised} text.
+ */
 final class DatePatterns {
 
     private static final List<String> MONTHS = List.of(

@@ -2,7 +2,7 @@ package org.hito.form.typed;
 
 import java.time.YearMonth;
 
-/** What the number after the year counts in a period such as {@code 2025-2}. */
+/** The unit of a period that is written like {@code 2025-2}: the 2 may mean a month, a quarter, a semester and so on. */
 public enum PeriodKind {
     MONTH(1),
     QUARTER(3),

@@ -4,7 +4,10 @@ import java.text.Normalizer;
 import java.util.regex.Pattern;
 import org.hito.platform.InvisibleCharacters;
 
-/** Text as it is stored: composed Unicode (NFC), one kind of line break, no zero-width spaces and no space around it. */
+/**
+ * Normalises typed text for storage: composed Unicode (NFC), one kind of line break, no zero-width spaces and no surrounding
+ * whitespace.
+ */
 public final class PlainText {
 
     private static final Pattern LINE_BREAKS = Pattern.compile("\n+");

@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Links a page that is read as of a date to what changed since then. Auditors get a search of the whole audit log, and other users the
- * history of the record's initiative.
+ * Builds the link from a page that shows a past date to the changes made since then. Auditors get a search of the whole
+ * audit log, and other users the history of the record's initiative.
  */
 @Component
 public class ChangesSince {
@@ -73,7 +73,7 @@ public class ChangesSince {
         if (type == null) {
             return null;
         }
-        // a date stands for its last second, so the changes begin with the next one
+        // a date means its last second, so the changes begin with the next second
         LocalDate from = calendar.dayOf(read.plusSeconds(1));
         boolean ofInitiative = path.group("collection").equals(INITIATIVES);
         // error pages are shown as of the date too, so the id may be any text

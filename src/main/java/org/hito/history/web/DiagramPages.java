@@ -13,7 +13,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestMapping;
 
-/** Shows an initiative's BPMN diagrams with their tokens, and what was done at each step. */
+/** Shows an initiative's BPMN diagrams with the active steps marked, and what was done at each step. */
 @Controller
 @RequestMapping("/initiatives/{id}/diagram")
 class DiagramPages {

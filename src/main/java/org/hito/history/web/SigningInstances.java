@@ -12,8 +12,8 @@ import org.hito.platform.Sha256;
 import org.springframework.stereotype.Component;
 
 /**
- * Lists the Hito instances that have written to the audit log. Anyone with database access could add one with its own key,
- * so only the operators can confirm which are genuine.
+ * Lists the Hito servers that have signed the audit log, with their keys. Anyone with database access could add a server
+ * with its own key, so only the operators can confirm which are genuine.
  */
 @Component("signingInstances")
 public class SigningInstances {

@@ -10,7 +10,10 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.annotation.Order;
 
-/** The details of the {@link DataController}. */
+/**
+ * Declares the settings for the name and contact details of the {@link DataController}, the organisation that is legally
+ * responsible for personal data.
+ */
 @Configuration(proxyBeanMethods = false)
 class ControllerSettings {
 

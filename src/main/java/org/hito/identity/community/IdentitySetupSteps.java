@@ -7,7 +7,10 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.annotation.Order;
 
-/** Declares the setup steps that concern only people and settings. */
+/**
+ * Declares the steps of a new installation's setup checklist that concern users and settings, such as adding a second
+ * administrator.
+ */
 @Configuration(proxyBeanMethods = false)
 class IdentitySetupSteps {
 

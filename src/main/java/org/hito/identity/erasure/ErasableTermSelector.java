@@ -20,8 +20,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /**
- * Decides which of a person's identifying terms can be erased everywhere. It excludes terms that could mean another person,
- * and names retained by law.
+ * Decides which of a person's names and contact details can be erased from all texts. It excludes those that could mean
+ * another person, and names that the law requires to be retained.
  */
 @Component
 class ErasableTermSelector {

@@ -1,6 +1,9 @@
 package org.hito.identity.erasure;
 
-/** People and organisations of another module. Erasure leaves a word in free text if it could also mean one of them. */
+/**
+ * Supplies the names and contact details of the people and organisations in one module. When a person's data are erased, a
+ * name stays in free text if it could also mean one of these.
+ */
 public interface Namesakes {
 
     /** SQL that selects {@code id}, {@code name}, {@code mail} and {@code phone}. The last three may be null. */

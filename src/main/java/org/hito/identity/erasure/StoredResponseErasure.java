@@ -4,7 +4,10 @@ import org.hito.platform.idempotency.IdempotencyKeys;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
-/** Removes the text of all responses that are stored for retries, because any of them may name the erased person. */
+/**
+ * Clears the cached API responses that are stored for idempotent retries when a person's data are erased, because any of
+ * them may name that person.
+ */
 @Component
 class StoredResponseErasure {
 

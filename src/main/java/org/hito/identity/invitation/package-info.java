@@ -1,4 +1,4 @@
-/** Whoever is to work here is invited, and takes the invitation up by a link that works once. */
+/** Invitations of new users, who accept through a single-use link. */
 @NamedInterface("invitation")
 @NullMarked
 package org.hito.identity.invitation;

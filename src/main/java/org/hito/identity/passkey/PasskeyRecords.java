@@ -5,7 +5,7 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.springframework.stereotype.Component;
 
-/** Declares passkeys. */
+/** Declares the record type (entity metadata) for passkeys. */
 @Component
 class PasskeyRecords implements RecordDeclaration {
 

@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which mail address of an account a role rule may rely on. A bare {@code email} claim is never enough, because many
- * providers let people type any address.
+ * Decides which mail address from an identity provider is trustworthy enough to grant a role by. A bare {@code email} claim
+ * is never enough, because many providers let people type any address.
  *
  * @param configuredIssuer the provider's {@code issuer-uri}, if it has one
  */

@@ -14,7 +14,10 @@ import org.hito.platform.Permission;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 
-/** Creates an account for somebody who signed in at an identity provider and is waiting for access. The result is the person's name. */
+/**
+ * Creates an account for a person who signed in at an identity provider and is waiting for access. The result is the
+ * person's name.
+ */
 @CommandRoute(
         name = "admit-newcomer",
         summary = "Create an account for a newcomer",

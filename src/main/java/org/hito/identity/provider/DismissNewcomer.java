@@ -11,7 +11,7 @@ import org.hito.identity.Role;
 import org.hito.platform.Permission;
 import org.springframework.http.HttpStatus;
 
-/** Removes somebody from the list of people who are waiting for access. */
+/** Removes a person from the list of people who are waiting for access. */
 @CommandRoute(
         name = "dismiss-newcomer",
         summary = "Remove a newcomer from the list",

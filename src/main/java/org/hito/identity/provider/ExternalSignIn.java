@@ -104,7 +104,7 @@ public class ExternalSignIn {
             currentUser.as(
                     ActingUser.person(person), () -> record("identity.account-joined", person, account.provider()));
             newcomers.remove(account);
-            // Somebody who accepts an invitation is not signed in yet, and has no other credential.
+            // A person who accepts an invitation is not signed in yet, and has no other credential.
             if (person.equals(currentUser.get().person())) {
                 credentials.announce(
                         person,

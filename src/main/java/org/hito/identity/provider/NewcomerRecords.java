@@ -5,7 +5,7 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.springframework.stereotype.Component;
 
-/** Declares people who arrive through an identity provider. */
+/** Declares the record type (entity metadata) for people who signed in at an identity provider and have no Hito account yet. */
 @Component
 class NewcomerRecords implements RecordDeclaration {
 

@@ -3,7 +3,10 @@ package org.hito.identity.provider;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
-/** The cases in which role rules cannot do what the operator meant. The caller checks who may read them. */
+/**
+ * Finds misconfigurations in which the rules that map an identity provider's claims to roles cannot match, such as group
+ * claims that the provider omits. The caller checks who may read them.
+ */
 @Component
 public class RoleRuleProblems {
 

@@ -11,7 +11,7 @@ import org.hito.initiative.RecordAccess;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Lets those who may read a record download the files that its record type declares as evidence. */
+/** Lets users who may read a record download the files attached to it as evidence. */
 @Component
 class ReadEvidence implements ReadGrant {
 

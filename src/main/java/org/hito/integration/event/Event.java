@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * One event of the feed.
+ * One event in the feed that other systems poll or receive by webhook.
  *
  * @param position increases from event to event, but not in steps of one
  * @param ids the records that it concerns, such as {@code initiative} and {@code project}

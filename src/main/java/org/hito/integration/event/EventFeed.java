@@ -10,7 +10,10 @@ import org.springframework.stereotype.Component;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Reads the feed without checking access. Reading first publishes pending events, so it cannot run in a read-only transaction. */
+/**
+ * Reads the feed of events for other systems, without checking access. Reading first publishes pending events, so it cannot
+ * run in a read-only transaction.
+ */
 @Component
 public class EventFeed {
 

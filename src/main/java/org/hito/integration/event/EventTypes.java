@@ -9,7 +9,7 @@ import org.hito.platform.BadInput;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
 
-/** The event types that the record types declare. */
+/** Lists the types of event that other systems can poll or subscribe to, as declared by each record type. */
 @Component
 public class EventTypes {
 

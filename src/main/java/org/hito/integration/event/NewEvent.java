@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.web.util.UriComponentsBuilder;
 
 /**
- * The part of an audit entry that is published, before it has a position in the feed.
+ * An event for the integration feed, derived from an audit entry, before it gets its position in the feed.
  *
  * @param id derived from the entry, so it is the same if a restored backup publishes the entry again
  * @param record the first of the declared ids, which decides who may read the event

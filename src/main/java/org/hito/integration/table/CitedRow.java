@@ -4,7 +4,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A row of a live table, with what is needed to cite it as evidence.
+ * A row of a live table (a data feed for Excel and Power BI), with its record's page and files, so that it can be cited as
+ * evidence.
  *
  * @param path of the page that shows the record
  * @param files a text that contains the ids of the record's documents

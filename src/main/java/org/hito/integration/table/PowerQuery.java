@@ -4,7 +4,10 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import org.hito.audit.record.LiveColumn;
 
-/** Writes the query in the M language that loads a live table with its types, whatever the computer's regional settings. */
+/**
+ * Generates the Power Query (M) script with which Excel or Power BI loads one of Hito's live tables with the right column
+ * types, whatever the computer's regional settings.
+ */
 public final class PowerQuery {
 
     /** {@code Unescape} removes the apostrophe that guards against formulas. Excel never calculates a value that a query has loaded. */

@@ -13,7 +13,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.MessageSourceResolvable;
 import org.springframework.context.i18n.LocaleContextHolder;
 
-/** Fills in the computed columns and the labels of rows that were selected together. */
+/** Fills in the computed columns and labels for a batch of rows of a live table (a data feed for Excel and Power BI). */
 final class RowBatch {
 
     private final List<Map<String, @Nullable Object>> rows;

@@ -12,7 +12,10 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Describes the live tables. Every reader gets the same tables and columns, so that a report can be shared. */
+/**
+ * Lists the live tables (data feeds for Excel and Power BI) and their columns. Every user gets the same tables and columns,
+ * so that a report can be shared.
+ */
 @Component
 public class TableCatalogue {
 

@@ -5,7 +5,7 @@ import java.util.List;
 import org.hito.audit.record.LiveColumn;
 
 /**
- * A live table and its columns, in the reader's language.
+ * Describes a live table (a data feed for Excel and Power BI) and its columns, in the user's language.
  *
  * @param url the absolute address of the CSV file
  */

@@ -21,7 +21,10 @@ import org.hito.platform.web.Csv;
 import org.hito.platform.web.XlsxSheet;
 import org.jspecify.annotations.Nullable;
 
-/** Streams a table batch by batch. After a failure the output is left unfinished, so that the server can cut the connection. */
+/**
+ * Streams a live table (a data feed for Excel and Power BI) as CSV or XLSX, batch by batch. After a failure the output is
+ * left unfinished, so that the server can cut the connection.
+ */
 public final class TableFile {
 
     private interface RowWriter {

@@ -37,7 +37,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Reads the rows of a live table that the current user may see, in the order of their key. */
+/** Reads the rows of a live table (a data feed for Excel and Power BI) that the current user may see, in key order. */
 @Component
 public class TableReader {
 

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 
 /**
- * The result of one request to a receiver.
+ * The result of one HTTP request to a webhook's receiver.
  *
  * @param retryAfter the time before which the receiver wants no further request
  */

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Registers a receiver for the events from now on. The DNS lookup runs before the transaction. */
+/** Registers a webhook, which receives the events from now on. The DNS lookup of its URL runs before the transaction. */
 @CommandRoute(
         name = "create-webhook",
         summary = "Register a webhook and get its signing secret",

@@ -6,7 +6,7 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Brings the stored URLs and secrets in line with the configured encryption key at each start. */
+/** Re-encrypts the stored webhook URLs and secrets at startup, if they do not match the configured encryption key. */
 @Component
 class CredentialConversion implements SmartInitializingSingleton {
 

@@ -1,6 +1,6 @@
 package org.hito.integration.webhook;
 
-/** Why an attempt failed. Messages of exceptions and bodies of responses are not stored, because they may repeat the URL. */
+/** Why a webhook request failed. Exception messages and response bodies are not stored, because they may repeat the URL. */
 public enum DeliveryFailure {
     HTTP_STATUS,
     REDIRECT,

@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Turns new events into deliveries, and records the results of attempts. */
+/** Queues new events for delivery to webhooks, and records the result of each attempt. */
 @Component
 class DeliveryQueue {
 

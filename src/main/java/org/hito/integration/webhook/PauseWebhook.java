@@ -7,7 +7,7 @@ import org.hito.command.None;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 
-/** Stops sending. Events are still queued. */
+/** Stops sending events to a webhook. They are still queued. */
 @CommandRoute(
         name = "pause-webhook",
         summary = "Pause a webhook; its events wait until it is resumed",

@@ -9,7 +9,7 @@ import org.hito.command.Target;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 
-/** Queues one delivery again, whatever its state. */
+/** Queues one event for delivery to a webhook again, whatever the earlier result. */
 @CommandRoute(
         name = "redeliver-event",
         summary = "Send one delivery of a webhook again",

@@ -1,6 +1,6 @@
 package org.hito.integration.webhook;
 
-/** What the body of a delivery contains. */
+/** The format of the request body that a webhook receives. */
 public enum WebhookFormat {
     /** The event as the feed returns it. */
     CLOUDEVENTS("application/cloudevents+json"),

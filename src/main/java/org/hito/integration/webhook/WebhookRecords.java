@@ -5,7 +5,7 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.springframework.stereotype.Component;
 
-/** Declares webhooks. */
+/** Declares the record type and audit events of webhooks. */
 @Component
 class WebhookRecords implements RecordDeclaration {
 

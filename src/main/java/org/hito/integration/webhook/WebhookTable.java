@@ -10,7 +10,7 @@ import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Stores webhooks, their position in the feed and the claim of the instance that sends to them. */
+/** Stores webhooks, how far each has got in the event feed, and which Hito instance is currently sending to it. */
 @Component
 class WebhookTable {
 

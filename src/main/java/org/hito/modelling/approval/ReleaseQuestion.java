@@ -17,7 +17,10 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Composes the matter on which the council votes for a release. Its standard lines are shown in each reader's language. */
+/**
+ * Builds the title and text on which the council votes to approve a model release (a version of the chamber's processes and
+ * forms). Its standard lines are shown in each reader's language.
+ */
 @Component
 class ReleaseQuestion implements TitleTemplates {
 

@@ -19,7 +19,10 @@ import org.hito.platform.Ids;
 import org.hito.platform.NotFound;
 import org.springframework.stereotype.Component;
 
-/** The document of a vote on a release. Its sealed text is the manifest, whose SHA-256 is the release's hash. */
+/**
+ * Supplies the document attached to the council's vote on a model release. Its frozen text is the release's manifest (the
+ * file names with their hashes), whose SHA-256 is the release's hash.
+ */
 @Component
 class ReleaseVoteDocument implements FrozenDocuments, FrozenDocumentRenderer, FinalDecisions {
 

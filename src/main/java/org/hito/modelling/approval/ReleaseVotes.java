@@ -21,7 +21,7 @@ import org.hito.platform.NotFound;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Reads the vote on a release, and decides who may read the release's changes. */
+/** Reads the council's vote on a model release, and decides who may read the release's changes. */
 @Component("releaseVotes")
 public class ReleaseVotes {
 

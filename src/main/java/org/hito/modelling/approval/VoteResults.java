@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
-/** Applies the result of a vote to its release and notifies the administrators. */
+/** Applies the result of the council's vote to the model release and notifies the administrators. */
 @Component
 class VoteResults {
 

@@ -23,7 +23,10 @@ import org.hito.workflow.region.ModelFiles;
 import org.springframework.stereotype.Component;
 import org.springframework.util.ConcurrentLruCache;
 
-/** Runs recorded inputs through the active and the proposed version of each changed table. Nothing is deployed or stored. */
+/**
+ * Shows the effect of a changed DMN decision table: runs past inputs through its active and its proposed version. Nothing is
+ * deployed or stored.
+ */
 @Component
 public class DecisionReplay {
 

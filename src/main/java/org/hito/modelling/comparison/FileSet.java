@@ -17,7 +17,10 @@ import org.hito.workflow.region.RegionTranslations;
 import org.hito.workflow.region.TranslationFile;
 import tools.jackson.core.JacksonException;
 
-/** All files of a release, including the standard ones, with the wording in which they are described. */
+/**
+ * One side of a comparison of model releases: all files of a release, including those shipped with Hito, and the localised
+ * texts that describe them.
+ */
 record FileSet(Map<String, byte[]> files, Wording wording) {
 
     private static final Pattern COMPARED = Pattern.compile(".*\\.(bpmn|dmn|form|properties)");

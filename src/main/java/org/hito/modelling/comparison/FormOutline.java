@@ -13,7 +13,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.BooleanNode;
 
-/** Outlines a form. A question is identified by its key, because its answers are stored under that key. */
+/**
+ * Converts a form to an {@link Outline}, so that two versions can be compared. A question is identified by its key, because
+ * its answers are stored under that key.
+ */
 final class FormOutline {
 
     private static final Set<String> IGNORED = Set.of(

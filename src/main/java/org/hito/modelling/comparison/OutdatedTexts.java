@@ -14,7 +14,8 @@ import org.hito.modelling.comparison.ProcessOutline.Link;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the texts that a change has left behind: English whose Spanish has changed, and wording that names an old number.
+ * Finds texts that were not updated after an edit to a model: English translations whose Spanish original has changed, and
+ * texts that still mention an old number.
  *
  * @param oldEnglish the English text for a key before the change, or null
  */

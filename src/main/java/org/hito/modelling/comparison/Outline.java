@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * The content of a file in a form that can be compared.
+ * A process, form or decision table reduced to a list of elements, so that two versions of the file can be compared.
  *
  * @param sequence the parts whose order matters, such as questions and rules
  */

@@ -3,7 +3,10 @@ package org.hito.modelling.comparison;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** A step, question, rule or translation, with everything about it except its layout. */
+/**
+ * One step, question, rule or translation in a model file, with all properties that are compared between versions. Layout is
+ * left out.
+ */
 record Part(String id, String kind, String name, Map<String, Property> properties) {
 
     /**

@@ -17,7 +17,10 @@ import org.springframework.util.MultiValueMap;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
 
-/** Outlines a BPMN file. A sequence flow counts as a property of its source, so redrawing the same arrow is no change. */
+/**
+ * Converts a BPMN file to an {@link Outline}, so that two versions can be compared. A sequence flow counts as a property of
+ * its source, so redrawing the same arrow is no change.
+ */
 final class ProcessOutline {
 
     private static final Set<String> DRAWING = Set.of(

@@ -17,8 +17,8 @@ import org.hito.modelling.comparison.FileChanges.Status;
 import org.hito.modelling.comparison.ProcessOutline.Link;
 
 /**
- * Turns the differences between two versions of a process into the steps that somebody added, removed, moved or changed.
- * The gateways of a step, and the arrows that only make room for it, become part of its entry.
+ * Turns the differences between two versions of a process into the steps that were added, removed, moved or changed. The
+ * gateways of a step, and the arrows that only make room for it, become part of its entry.
  */
 final class ProcessSummary {
 

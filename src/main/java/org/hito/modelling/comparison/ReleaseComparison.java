@@ -39,7 +39,7 @@ public class ReleaseComparison implements ActivationWarnings {
         this.assignees = assignees;
     }
 
-    /** A pending release is compared with the active one, which it would replace. Null stands for the standard files. */
+    /** A pending release is compared with the active one, which it would replace. Null means the standard files. */
     public @Nullable ModelRelease comparedWith(ModelRelease release) {
         return release.isPending() ? releases.active() : base(release);
     }

@@ -1,7 +1,7 @@
 package org.hito.modelling.comparison;
 
 /**
- * Something that an administrator should look at, although it blocks nothing.
+ * A warning to administrators about a model release. It blocks nothing.
  *
  * @param file empty if the warning concerns the whole release
  * @param element empty if the warning concerns the whole file

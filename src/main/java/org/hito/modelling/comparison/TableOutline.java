@@ -8,7 +8,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.w3c.dom.Element;
 
-/** Outlines a DMN file: the decision, the columns of its table, and the rules with one property for each cell. */
+/**
+ * Converts a DMN file to an {@link Outline}, so that two versions can be compared: the decision, the columns of its table,
+ * and the rules with one property for each cell.
+ */
 final class TableOutline {
 
     private static final Set<String> DRAWING = Set.of(

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 
 /**
- * The texts of a comparison in one language.
+ * Looks up the localised messages and labels that describe the differences between two model releases.
  *
  * @param translations gives the translation of a model's or form's text by its key, or null
  * @param groups gives the name of a group of the chamber by its key

@@ -16,7 +16,10 @@ import org.springframework.stereotype.Component;
 import org.w3c.dom.Element;
 import tools.jackson.databind.JsonNode;
 
-/** Offers conditions on the answers of a process in words. */
+/**
+ * Lists, in plain language, the conditions that the process editor offers for a step. Each tests an answer in one of the
+ * process's forms.
+ */
 @Component
 class AnswerConditions {
 

@@ -16,7 +16,7 @@ import org.w3c.dom.Element;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Changes the number in a condition that compares one of the process's answers with it. */
+/** Changes the number in a process condition that compares a form answer with a limit. */
 @Component
 @Order(4)
 class ChangeLimit implements GuidedChange {

@@ -13,7 +13,10 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Rewords a question and its options in both languages, and makes it required or optional. An own question can gain options. */
+/**
+ * Rewords a form's question and its options in both languages, and makes it required or optional. Options can be added to a
+ * question that the chamber created.
+ */
 @Component
 @Order(0)
 class ChangeQuestion implements GuidedChange {

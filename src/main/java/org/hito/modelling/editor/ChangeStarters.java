@@ -10,7 +10,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Changes who may make a request. */
+/** Changes which roles and groups may start a request process that the chamber has defined. */
 @Component
 @Order(5)
 class ChangeStarters implements GuidedChange {

@@ -67,7 +67,7 @@ final class DiagramCanvas {
                         .noneMatch(it -> it.intersects(area) && !it.contains(bounds(neighbour)));
     }
 
-    /** Whether no node and no bend lies between two positions. */
+    /** Whether there is no node and no bend between two positions. */
     boolean isEmpty(Axis axis, int from, int to) {
         return Stream.concat(nodes().map(it -> ModelXml.firstBelow(it, "Bounds")), model.all("waypoint").stream())
                 .noneMatch(it -> number(it, axis.position) < to

@@ -22,7 +22,7 @@ import org.hito.workflow.region.TaskAssignment;
 import org.w3c.dom.Element;
 
 /**
- * One process, form or decision table of a draft.
+ * One process, form or decision table in a draft model release.
  *
  * @param own the draft's own files
  */

@@ -13,7 +13,7 @@ import org.hito.workflow.region.ModelFault;
 import org.springframework.stereotype.Component;
 import org.springframework.ui.Model;
 
-/** Opens and saves the files of a draft for an administrator. */
+/** Opens and saves the files of a draft model release for an administrator. */
 @Component
 class Drafts {
 

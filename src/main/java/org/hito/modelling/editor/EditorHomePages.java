@@ -24,7 +24,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** The start page of the editor, and new files. */
+/** The start page of the model editor, and the creation of new files in a draft. */
 @Controller
 class EditorHomePages {
 

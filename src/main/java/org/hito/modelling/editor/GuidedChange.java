@@ -4,7 +4,10 @@ import java.util.List;
 import org.hito.form.FormSchema;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A common change to one element of a file, made with an ordinary form. */
+/**
+ * A common edit to one element of a process, form or decision table, such as adding a step. Administrators make it by
+ * filling in a form instead of using the diagram editor.
+ */
 interface GuidedChange {
 
     /** An element that the change can be applied to. It is empty for a change to the whole file. */

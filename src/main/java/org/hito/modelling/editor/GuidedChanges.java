@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.hito.platform.NotFound;
 import org.springframework.stereotype.Component;
 
-/** Finds the guided changes that are possible in a file. */
+/** Finds the form-based edits ({@link GuidedChange}) that the model editor can offer for a file. */
 @Component
 class GuidedChanges {
 

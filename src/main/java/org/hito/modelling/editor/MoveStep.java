@@ -10,7 +10,10 @@ import org.w3c.dom.Element;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Moves a step after another one of its process. It keeps its id, its condition and its power to send back. */
+/**
+ * Moves a step after another one of its process. It keeps its id, its condition and, for a review, the option to send the
+ * work back.
+ */
 @Component
 @Order(2)
 class MoveStep implements GuidedChange {

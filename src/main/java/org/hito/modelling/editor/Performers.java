@@ -15,7 +15,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
 import org.w3c.dom.Element;
 
-/** Who a task can be given to: roles, the chamber's own groups, or one person. */
+/** Builds the process editor's options for who does a task: roles, the chamber's own groups, or one person. */
 @Component
 class Performers {
 

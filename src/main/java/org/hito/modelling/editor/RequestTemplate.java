@@ -22,7 +22,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Creates a type of request: a start form, then an optional review and an optional vote, each with an optional limit. */
+/**
+ * Generates the BPMN process for a new type of request: a start form, then an optional review and an optional vote, each
+ * with an optional limit.
+ */
 @Component
 class RequestTemplate {
 

@@ -11,7 +11,10 @@ import org.springframework.stereotype.Component;
 import org.w3c.dom.Element;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Lets a review approve or send back, and in a request also deny. Without an answer, the work is sent back. */
+/**
+ * Adds the outcomes of a review step to a BPMN process and its form: approve, send back for correction and, in a request
+ * process, deny. Without an answer, the work is sent back.
+ */
 @Component
 class ReviewLoop {
 

@@ -12,7 +12,8 @@ import org.hito.workflow.region.RequestModel;
 import org.w3c.dom.Element;
 
 /**
- * A task with the gateways that belong to it alone: those of its condition, and the decision that follows a review.
+ * A BPMN user task with the gateways that are moved or removed with it: those of its condition, and the decision that
+ * follows a review.
  *
  * @param entry the flow into the task
  * @param exit the flow by which the process goes on

@@ -7,7 +7,7 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 import org.w3c.dom.Element;
 
-/** Lists the steps of a process for the guided changes. */
+/** Lists the steps of a BPMN process that the editor can move, remove or add a new step after. */
 @Component
 class Steps {
 

@@ -2,7 +2,7 @@ package org.hito.modelling.editor;
 
 import org.hito.platform.BadInput;
 
-/** A file that is too damaged to be edited. The check of its release says what is wrong with it. */
+/** Thrown if a model file is too damaged to be edited. The validation of its release reports what is wrong with it. */
 final class UnreadableFile extends BadInput {
 
     UnreadableFile() {

@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
 
-/** A text in both languages. The English one may be empty. */
+/** A text in Spanish and English. The English one may be empty. */
 record Wording(String spanish, String english) {
 
     static final Wording YES = new Wording("Sí", "Yes");

@@ -4,7 +4,8 @@ import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 
 /**
- * How many initiatives of a bulk migration are in each {@link BulkItem.State state}. All are zero before the first rehearsal.
+ * How many initiatives of a bulk migration are in each {@link BulkItem.State state}. All are zero before the first rehearsal
+ * (dry run).
  */
 public record BulkProgress(int pending, int ready, int queued, int migrated, int blocked) {
 

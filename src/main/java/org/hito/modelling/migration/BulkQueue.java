@@ -16,7 +16,10 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Stores bulk migrations, so that they continue after a restart. Each is identified by the release that the initiatives leave. */
+/**
+ * Stores bulk migrations of initiatives to the active model release, so that they continue after a restart. Each is
+ * identified by the release that the initiatives leave.
+ */
 @Component
 public class BulkQueue {
 

@@ -13,7 +13,10 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Works through the queue. An initiative and its queue item change in one transaction, so a crash neither loses nor repeats one. */
+/**
+ * Processes the queue of initiatives to migrate to the active model release. An initiative and its queue item change in one
+ * transaction, so a crash neither loses nor repeats one.
+ */
 @Component
 class BulkWorker {
 

@@ -10,7 +10,7 @@ import org.hito.platform.Permission;
 import org.hito.workflow.migration.SkippedSteps;
 import org.jspecify.annotations.Nullable;
 
-/** Moves the running work of one initiative to the active release. */
+/** Migrates an initiative's running process instances to the active model release. */
 @CommandRoute(
         name = "migrate-initiative",
         summary = "Migrate an initiative to the active release",

@@ -9,7 +9,10 @@ import org.hito.audit.record.RecordType;
 import org.hito.modelling.release.ModelRelease;
 import org.springframework.stereotype.Component;
 
-/** Declares the audit events of rehearsals and migrations. The workflow module records what they change. */
+/**
+ * Declares the audit events of process migrations and their rehearsals (dry runs). The workflow module records what they
+ * change.
+ */
 @Component
 class MigrationEvents implements RecordDeclaration {
 

@@ -6,7 +6,7 @@ import org.hito.platform.Sha256;
 import org.hito.workflow.migration.MigrationChange;
 
 /**
- * The result of a rehearsal or a migration.
+ * The result of migrating an initiative's processes to the active model release, or of a rehearsal (dry run).
  *
  * @param changes empty if the initiative is up to date. If the migration is not possible, the one entry says why
  * @param fingerprint send it with the migration, in the same language, to reject any other result than this one

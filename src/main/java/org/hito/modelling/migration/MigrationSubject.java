@@ -13,7 +13,10 @@ import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 import org.springframework.stereotype.Component;
 
-/** An initiative as far as administrators may see it. */
+/**
+ * The initiative that a migration command acts on: its id and name, how much of it the current user may see, and whether
+ * they may migrate it.
+ */
 public record MigrationSubject(UUID id, String name, InitiativeAccess.Sight sight, Permission permission) {
 
     /** Loads it for everybody who sees at least its name. Its director and administrators may migrate it. */

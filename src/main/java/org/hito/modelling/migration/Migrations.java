@@ -23,7 +23,10 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Rehearses and migrates one initiative. Callers check the permission. */
+/**
+ * Migrates one initiative's running processes to the active model release, or rehearses that as a dry run. Callers check the
+ * permission.
+ */
 @Component
 class Migrations {
 

@@ -9,7 +9,10 @@ import org.hito.workflow.engine.OutdatedDeployments;
 import org.hito.workflow.migration.RunningInstances;
 import org.springframework.stereotype.Component;
 
-/** Says which work does not follow the latest models. After an upgrade of Hito, that includes work on the active release. */
+/**
+ * Finds initiatives whose running processes use outdated models. After an upgrade of Hito, that includes processes on the
+ * active release.
+ */
 @Component
 public class OutdatedWork {
 

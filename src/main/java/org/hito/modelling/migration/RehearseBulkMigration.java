@@ -14,7 +14,7 @@ import org.hito.platform.Permission;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.http.HttpStatus;
 
-/** Queues a rehearsal for every initiative on a release. */
+/** Queues a dry run of the migration for every initiative that runs on a given model release. */
 @CommandRoute(
         name = "rehearse-bulk-migration",
         summary = "Start rehearsing the migration of all initiatives on this release to the active one",

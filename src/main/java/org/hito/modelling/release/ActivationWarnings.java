@@ -2,7 +2,10 @@ package org.hito.modelling.release;
 
 import java.util.List;
 
-/** What an administrator should know before activating a release. The comparison of releases implements it. */
+/**
+ * Supplies the warnings that an administrator sees before activating a model release. The comparison of releases implements
+ * it.
+ */
 public interface ActivationWarnings {
 
     /** In the user's language. */

@@ -6,7 +6,7 @@ import org.hito.workflow.engine.ReleaseNumbers;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Says which release each deployment belongs to. */
+/** Maps each Camunda deployment to the model release that it belongs to. */
 @Component
 class DeployedReleases implements ReleaseNumbers {
 

@@ -9,8 +9,8 @@ import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
 /**
- * Assigns every deployment to a release. Files that no administrator activated become a release too: the standard models,
- * the folder in {@code hito.models-dir}, and what earlier versions of Hito deployed.
+ * Assigns every Camunda deployment to a model release. It creates a release for files that no administrator activated: the
+ * standard models, the folder in {@code hito.models-dir}, and what earlier versions of Hito deployed.
  */
 @Component
 class DeploymentRecorder {

@@ -12,7 +12,10 @@ import org.hito.platform.Permission;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 
-/** Starts a draft from a release. The changes of a release that was never active are applied to the active one. */
+/**
+ * Creates an editable draft from a model release. If that release was never active, its changes are applied on top of the
+ * active one.
+ */
 @CommandRoute(
         name = "draft-model-release",
         summary = "Start a draft from this release",

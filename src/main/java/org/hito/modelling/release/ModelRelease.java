@@ -10,7 +10,8 @@ import org.hito.workflow.region.ModelFault;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A set of the chamber's own files, which replace shipped files or add to them.
+ * A version of the chamber's customised processes, forms and decision tables. Its files replace or add to those shipped with
+ * Hito.
  *
  * @param description what the release is for; may be empty
  * @param hash the SHA-256 of its {@link ReleaseFiles#manifest manifest}

@@ -190,7 +190,7 @@ public class ModelReleases implements SubjectLoader<ModelRelease> {
     /**
      * Changes files of a draft. Removing a file that replaces a shipped one restores the shipped one.
      *
-     * @throws StateConflict if the release is no draft, or somebody has saved it since the expected revision
+     * @throws StateConflict if the release is not a draft, or has been saved since the expected revision
      */
     @Transactional
     public ModelRelease save(UUID id, int expectedRevision, Map<String, byte[]> changed, Set<String> removed) {

@@ -11,7 +11,7 @@ import org.hito.platform.TooLarge;
 import org.hito.workflow.engine.ShippedModels;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Operations on the files of a release, which are contents by name. */
+/** Static helpers that hash and compare the files of a model release, given as a map from file name to content. */
 public final class ReleaseFiles {
 
     public static final int MAX_FILES = 500;

@@ -14,7 +14,10 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.springframework.stereotype.Component;
 
-/** Declares releases, their audit entries and their tamper comparisons. */
+/**
+ * Declares the record type of model releases, their audit entries, and the checks that compare them with the audit log to
+ * detect tampering.
+ */
 @Component
 class ReleaseRecords implements RecordDeclaration {
 

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.hito.modelling.web.ReleaseViews.ReleaseProblem;
 
-/** The problems of one file, numbered so that the markers on its diagram can refer to them. */
+/** The validation problems of one model file, numbered so that the markers on its diagram can refer to them. */
 public record FileProblems(String file, List<Marker> markers) {
 
     /** @param text the problem's number */

@@ -23,7 +23,7 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.multipart.MultipartFile;
 
-/** Administrators upload releases. They and auditors read them. */
+/** The REST endpoints for model releases. Administrators upload them; administrators and auditors read them. */
 @RestController
 class ReleaseApi {
 

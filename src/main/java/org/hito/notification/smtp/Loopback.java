@@ -2,7 +2,10 @@ package org.hito.notification.smtp;
 
 import java.util.regex.Pattern;
 
-/** Recognises this machine by the spelling of a host. Names are not resolved, so a DNS answer cannot turn TLS off. */
+/**
+ * Checks whether a host is {@code localhost} or a loopback address. Names are not resolved, so a DNS answer cannot turn TLS
+ * off.
+ */
 final class Loopback {
 
     private static final Pattern HOST =

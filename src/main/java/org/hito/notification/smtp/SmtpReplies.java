@@ -3,8 +3,9 @@ package org.hito.notification.smtp;
 import java.util.regex.Pattern;
 
 /**
- * Decides whom a negative SMTP reply concerns. Servers report problems of the sender's account with 5xx codes at any command, so the
- * code alone does not show that a mail is undeliverable. The enhanced status code (RFC 3463) and the text decide.
+ * Classifies an SMTP error reply: does it concern this one mail or the sender's account? Servers report account problems
+ * with 5xx codes at any command, so the code alone does not show that a mail is undeliverable. The enhanced status code (RFC
+ * 3463) and the text decide.
  */
 final class SmtpReplies {
 

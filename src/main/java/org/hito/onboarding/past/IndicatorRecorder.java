@@ -32,7 +32,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Records the sheets of indicators and targets, with the command that defines an indicator. */
+/** Imports the indicator and target sheets of an initiative's workbook, by running the command that defines an indicator. */
 @Component
 class IndicatorRecorder {
 

@@ -21,7 +21,7 @@ import org.hito.results.measurement.RecordMeasurementForm;
 import org.hito.spreadsheet.mapping.Message;
 import org.springframework.stereotype.Component;
 
-/** Records the sheet of measurements. Values from before the baseline are kept as history. */
+/** Imports the measurements sheet of an initiative's workbook. Values from before the baseline are stored as history. */
 @Component
 class MeasurementRecorder {
 

@@ -31,7 +31,10 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Records the sheets of pledges and of receipts and expenses, with the commands that a person would use. */
+/**
+ * Imports the sheets of pledges, receipts and expenses in an initiative's workbook, by running the commands that a user
+ * would use.
+ */
 @Component
 class MoneyRecorder {
 

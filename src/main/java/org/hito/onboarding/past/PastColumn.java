@@ -5,7 +5,7 @@ import org.hito.spreadsheet.mapping.ImportField;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A column of a {@link PastSheet}.
+ * A column of a {@link PastSheet}, a workbook sheet with an imported initiative's historical data.
  *
  * @param key permanent, because answers name it. Where a form records the row, it is the key of the form's field
  * @param required whether every row needs a value. For a choice, one answer for all rows may replace the column

@@ -3,7 +3,7 @@ package org.hito.onboarding.past;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.Remark;
 
-/** Receives the errors and warnings about the sheets. */
+/** Receives the errors and warnings found while importing an initiative's historical data from a workbook. */
 public interface PastFindings {
 
     /** An error, which prevents the whole import. {@code cell} is the text that caused it, or empty. */

@@ -12,7 +12,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Records the sheets of an initiative's past, each after those that it refers to. */
+/**
+ * Imports the workbook sheets with an initiative's historical data: projects, indicators, plans and money. Each sheet is
+ * imported after those that it refers to.
+ */
 @Component
 public class PastRecorder {
 

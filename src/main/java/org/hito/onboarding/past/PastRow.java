@@ -26,7 +26,10 @@ import org.hito.spreadsheet.value.ValueError;
 import org.hito.spreadsheet.value.YesNo;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the cells of one row. An unreadable cell is reported once, gives no value, and makes the row invalid. */
+/**
+ * Reads the cells of one row of an initiative's historical data in a workbook. An unreadable cell is reported once, gives no
+ * value, and makes the row invalid.
+ */
 final class PastRow {
 
     private static final BigDecimal HUNDRED = BigDecimal.valueOf(100);
@@ -136,12 +139,12 @@ final class PastRow {
         });
     }
 
-    /** A year, quarter or month stands for its last day. */
+    /** A year, quarter or month is read as its last day. */
     Optional<LocalDate> day(String key) {
         return range(key, "PERIOD_END").map(DateRange::last);
     }
 
-    /** A year, quarter or month stands for its first day. */
+    /** A year, quarter or month is read as its first day. */
     Optional<LocalDate> firstDay(String key) {
         return range(key, "PERIOD_START").map(DateRange::first);
     }

@@ -17,7 +17,10 @@ import org.hito.spreadsheet.table.Sheet;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 
-/** Recognises the sheets and columns of an initiative's past. The sheet of receipts and expenses is read like an accounting file. */
+/**
+ * Recognises the sheets and columns that hold an initiative's historical data in an uploaded workbook. The sheet of receipts
+ * and expenses is read like an accounting file.
+ */
 public final class PastSchema implements ImportSchema {
 
     private final ImportSchema ledger;

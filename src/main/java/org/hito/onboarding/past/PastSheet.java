@@ -20,8 +20,8 @@ import org.hito.results.indicator.ResultLevel;
 import org.hito.spreadsheet.mapping.Message;
 
 /**
- * The kinds of sheet. A sheet's name is the text {@code PastSheet.<NAME>}, and a column's heading is {@code past.<key>.<column>}. Both
- * have synonyms under {@code .also}.
+ * The workbook sheets from which an existing initiative's historical data are imported. A sheet's name is the message
+ * {@code PastSheet.<NAME>}, and a column's heading is {@code past.<key>.<column>}. Both have synonyms under {@code .also}.
  */
 public enum PastSheet {
     PROJECTS(

@@ -26,7 +26,10 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** One run over the sheets of a workbook: where they go, and what has been recorded so far. */
+/**
+ * The state of one import of historical data from a workbook: the target initiative, the sheets, and the records created so
+ * far.
+ */
 public final class PastWorkbook {
 
     /** Rows of one sheet. Each is recorded by itself, in the preview too. */

@@ -23,7 +23,7 @@ import org.hito.platform.web.Amounts;
 import org.hito.spreadsheet.mapping.Message;
 import org.springframework.stereotype.Component;
 
-/** Records the sheet of annual plans, which has a row for each action. */
+/** Imports the annual plans sheet of an initiative's workbook, which has a row for each action. */
 @Component
 class PlanRecorder {
 

@@ -28,7 +28,7 @@ import org.hito.spreadsheet.mapping.Message;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Records the sheet of projects. */
+/** Imports the projects sheet of an initiative's workbook. */
 @Component
 class ProjectRecorder {
 

@@ -3,7 +3,7 @@ package org.hito.onboarding.past;
 import org.hito.project.register.Gate;
 import org.jspecify.annotations.Nullable;
 
-/** The stage of a project in the workbook. */
+/** The stage that a project has reached, as stated in an imported workbook. */
 public enum ReachedStage {
     IDEA(null),
     SCREENING(Gate.G0),

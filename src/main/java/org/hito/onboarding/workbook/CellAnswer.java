@@ -17,7 +17,7 @@ import org.hito.spreadsheet.value.YesNo;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cell converted to the parameters that the form's page would send.
+ * A spreadsheet cell converted to a form answer: the request parameters that a browser would send for that field.
  *
  * @param error the key of a message whose argument is the text of the cell
  */

@@ -10,7 +10,7 @@ import org.hito.spreadsheet.value.DateColumn;
 import org.hito.spreadsheet.value.NumberColumn;
 
 /**
- * The cell that answers a field of the form.
+ * A cell of an imported workbook, paired with the form field that it fills.
  *
  * @param heading what the file calls the field
  * @param numbers supplies the reader of its column, as {@code dates} does

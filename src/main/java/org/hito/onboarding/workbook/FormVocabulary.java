@@ -15,7 +15,10 @@ import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.Vocabulary;
 import org.springframework.context.MessageSource;
 
-/** Recognises the labels and options of the form in both languages, and the words of the organisations export. */
+/**
+ * Matches a workbook's headings and values to the fields and options of the initiative import form. It accepts both
+ * languages, and the terms of the organisations export.
+ */
 final class FormVocabulary {
 
     static final String ACTORS = "actors";

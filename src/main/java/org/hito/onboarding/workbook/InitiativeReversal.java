@@ -13,7 +13,10 @@ import org.hito.project.register.Projects;
 import org.hito.results.indicator.Indicators;
 import org.springframework.stereotype.Component;
 
-/** Annuls the initiative of an annulled workbook, unless it still has a project, an indicator or a plan. Annulling it would end them. */
+/**
+ * Undoes a workbook import by annulling the initiative that it created. An initiative that still has a project, an indicator
+ * or a plan is kept, because annulling it would end them.
+ */
 @Component
 class InitiativeReversal implements ImportReversal {
 

@@ -12,8 +12,8 @@ import org.hito.organisation.register.Organisations;
 import org.springframework.stereotype.Component;
 
 /**
- * Annuls the organisations that a workbook registered, one by one. Unlike the bulk reversal of a list, the ordinary annulment also
- * removes their annulled pledges and their part in an annulled initiative.
+ * Undoes a workbook import by annulling the organisations that it registered. It annuls them one by one, because unlike the
+ * bulk reversal this also removes their annulled pledges and their participation in an annulled initiative.
  */
 @Component
 class NewOrganisationReversal implements ImportReversal {

@@ -13,7 +13,10 @@ import org.hito.organisation.register.RegisteredParticipant;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Finds the records that the forms of an import create as a side effect, so that its annulment covers them too. */
+/**
+ * Finds the records that an initiative's import creates indirectly, such as organisations and pledges, so that undoing the
+ * import covers them too.
+ */
 @Component
 class NewRecords {
 

@@ -16,7 +16,10 @@ import org.hito.project.register.ReleaseCondition;
 import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;
 
-/** Says who may import an initiative's past and annul that, and holds back money until the council has confirmed it. */
+/**
+ * Decides who may import an initiative's historical data or undo that import. It also blocks releases of project money until
+ * the council has confirmed the imported data.
+ */
 @Component
 public class PastAccess implements ReleaseCondition {
 

@@ -7,7 +7,8 @@ import org.hito.form.FormField;
 import org.hito.form.FormSchema;
 
 /**
- * The part of the form that one sheet holds: a list, or all the fields outside the lists.
+ * The fields of the initiative import form that one workbook sheet holds: either one repeating list, or all fields outside
+ * the lists.
  *
  * @param list the key of the list; empty for the fields outside the lists
  */

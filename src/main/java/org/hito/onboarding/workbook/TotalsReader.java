@@ -18,7 +18,7 @@ import org.hito.project.register.Project;
 import org.hito.project.register.Projects;
 import org.springframework.stereotype.Component;
 
-/** Reads the totals of a preview from the same sources as the initiative's own pages. */
+/** Reads the totals for the preview of a workbook import, from the same sources as the initiative's own pages. */
 @Component
 class TotalsReader {
 

@@ -26,7 +26,10 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Previews and confirms a workbook. Both record all of it, and a preview then rolls that back. A workbook with an error records nothing. */
+/**
+ * Previews and confirms the import of an initiative's workbook. Both run the whole import, and a preview then rolls it back.
+ * A workbook with an error imports nothing.
+ */
 @Component
 public class WorkbookImports {
 

@@ -6,7 +6,7 @@ import org.hito.dashboard.status.Health;
 import org.hito.project.register.ProjectStage;
 
 /**
- * The status and the totals that the initiative has with the workbook, including what it had before.
+ * The status and financial totals that an initiative has after a workbook is imported, including its earlier data.
  *
  * @param records what the workbook adds, by type
  * @param status the pages in its reasons exist only after a confirmation

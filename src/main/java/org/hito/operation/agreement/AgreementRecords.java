@@ -14,7 +14,10 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.springframework.stereotype.Component;
 
-/** Declares the cooperation agreement and its signatures. A signature never changes, not even in a merge. */
+/**
+ * Declares the record types of the members' agreement and its signatures. A signature never changes, not even when
+ * organisations are merged.
+ */
 @Component
 class AgreementRecords implements RecordDeclaration {
 

@@ -8,7 +8,10 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.workflow.task.FormEntries;
 import org.springframework.stereotype.Component;
 
-/** Provides the director's closing statement. The initiative's last year shows the outcome of each open item. */
+/**
+ * Reads the date and the director's closing statement of a closed initiative. It links to the initiative's last year, whose
+ * page shows what became of each open item.
+ */
 @Component
 class ClosureSummaryReader implements ClosureSummaries {
 

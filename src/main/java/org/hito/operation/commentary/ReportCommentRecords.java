@@ -11,7 +11,10 @@ import org.hito.register.Registers;
 import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;
 
-/** Declares the director's comments. Everybody who may read the report may read them. */
+/**
+ * Declares the record type of the director's comments on the management report. Everybody who may read the report may read
+ * them.
+ */
 @Component
 class ReportCommentRecords implements RecordDeclaration {
 

@@ -40,7 +40,7 @@ public record Backing(
                 null);
     }
 
-    /** Whether somebody entered it by hand. The ids of the others are derived from their names. */
+    /** Whether it was entered by hand. The ids of the others are derived from their names. */
     public boolean added() {
         return !id.equals(derived(initiative, kind, name, ends).id);
     }

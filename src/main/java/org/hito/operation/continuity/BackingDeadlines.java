@@ -3,7 +3,10 @@ package org.hito.operation.continuity;
 import org.hito.workflow.deadline.DeadlineSource;
 import org.springframework.stereotype.Component;
 
-/** The end of a recorded policy, plan or government that backs an initiative. When it is near, the director has a task instead. */
+/**
+ * Supplies, as deadlines, the end dates of the policies, plans and governments that back an initiative. A deadline is hidden
+ * from the director once they have a task to prepare for it.
+ */
 @Component
 class BackingDeadlines implements DeadlineSource {
 

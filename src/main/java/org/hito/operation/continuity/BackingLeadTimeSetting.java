@@ -6,7 +6,10 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
-/** The setting for how many months before a backing ends the director is asked to prepare for it. */
+/**
+ * The setting for how many months before a backing (a supporting policy, plan or government) ends the director is asked to
+ * prepare for it.
+ */
 @Component
 @Order(61)
 class BackingLeadTimeSetting extends NumberSetting {

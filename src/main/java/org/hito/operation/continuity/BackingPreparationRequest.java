@@ -7,7 +7,7 @@ import org.hito.command.ExtraKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The request that records how an initiative will continue after a backing ends.
+ * The request that records how an initiative will continue after a backing (a supporting policy, plan or government) ends.
  *
  * @param others unknown keys
  */

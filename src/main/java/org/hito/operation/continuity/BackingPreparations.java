@@ -19,8 +19,8 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Lists an initiative's backings and their end dates for anyone who sees it. Its director adds backings and records a
- * preparation for each end.
+ * Lists an initiative's backings (supporting policies, plans and governments) and their end dates for anyone who sees it.
+ * Its director adds backings and records how it will continue after each ends.
  */
 @Component
 public class BackingPreparations {

@@ -7,7 +7,7 @@ import org.hito.command.ExtraKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The request to add a backing.
+ * The request to add a backing: a policy, plan or government that supports an initiative.
  *
  * @param kind POLICY, PLAN or GOVERNMENT
  * @param ends its last day

@@ -12,7 +12,7 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** SQL access to the backings of initiatives. */
+/** SQL access to backings: the policies, plans and governments that support initiatives. */
 @Component
 class BackingTable {
 

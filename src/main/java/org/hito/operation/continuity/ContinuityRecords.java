@@ -13,7 +13,10 @@ import org.hito.register.RowCorrections;
 import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;
 
-/** Declares the backing that lets an initiative continue, and its orderly end. */
+/**
+ * Declares the record type of backings (the policies, plans and governments that support an initiative), and the audit event
+ * of an initiative's orderly closure.
+ */
 @Component
 class ContinuityRecords implements RecordDeclaration {
 

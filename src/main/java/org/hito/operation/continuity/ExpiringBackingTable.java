@@ -6,7 +6,7 @@ import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Stores which expiring backings have an open preparation task. */
+/** Stores which expiring backings (supporting policies, plans and governments) have an open task to prepare for their end. */
 @Component
 class ExpiringBackingTable {
 

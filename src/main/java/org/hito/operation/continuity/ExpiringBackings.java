@@ -15,7 +15,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Opens a task for the director when a backing is about to end. The backing's id is the business key of {@code coming-end}. */
+/**
+ * Opens a task for the director when a policy, plan or government that backs the initiative is about to end. The backing's
+ * id is the business key of the process {@code coming-end}.
+ */
 @Component
 public class ExpiringBackings {
 

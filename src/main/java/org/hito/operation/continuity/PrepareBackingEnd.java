@@ -15,7 +15,7 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 
-/** The director records what is prepared for the end of a backing. */
+/** Lets the director record how the initiative will continue after a policy, plan or government that backs it ends. */
 @CommandRoute(
         name = "prepare-end",
         summary = "Record the preparations for the end of a source of support",

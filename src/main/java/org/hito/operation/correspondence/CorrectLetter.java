@@ -6,7 +6,10 @@ import org.hito.register.Register;
 import org.hito.workflow.task.CommandForm;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The released route that replaces a letter without a reason, or flags it as annulled. Pages link to the register's commands. */
+/**
+ * Replaces or annuls a filed letter without asking for a reason. This route remains for compatibility; pages link to the
+ * generic correction commands instead.
+ */
 @CommandRoute(
         name = "correct-letter",
         summary = "Correct or annul a filed letter",

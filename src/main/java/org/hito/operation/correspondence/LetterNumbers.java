@@ -69,7 +69,7 @@ class LetterNumbers {
                 "number", messages.getMessage("letters.number.kept", null, LocaleContextHolder.getLocale()));
     }
 
-    /** The prefixes stand for <i>entrada</i> and <i>salida</i>. Each year starts at 1. */
+    /** The prefixes abbreviate <i>entrada</i> (incoming) and <i>salida</i> (outgoing). Each year starts at 1. */
     String next(UUID initiative, ObjectNode columns) {
         boolean incoming = columns.path("direction").asString().equals(FiledLetter.LetterDirection.INCOMING.name());
         String prefix = (incoming ? "E-" : "S-")

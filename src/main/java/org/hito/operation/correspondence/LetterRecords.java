@@ -17,7 +17,7 @@ import org.hito.register.Registers;
 import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;
 
-/** Declares letters. */
+/** Declares the record type of an initiative's incoming and outgoing letters. */
 @Component
 class LetterRecords implements RecordDeclaration {
 

@@ -12,7 +12,10 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.springframework.stereotype.Component;
 
-/** Declares the founding of the operation: its director, advisers and working groups. */
+/**
+ * Declares the record types and audit events for setting up an initiative's organisation: its director's appointment,
+ * advisers and working groups.
+ */
 @Component
 class AppointmentRecords implements RecordDeclaration {
 

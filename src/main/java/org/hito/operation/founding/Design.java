@@ -8,7 +8,10 @@ import org.hito.workflow.task.FormEntry;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 
-/** Reads the organisation that phase III designed. It is empty for an initiative that passed that phase without a design. */
+/**
+ * Reads the advisers, working groups and director's profile that an initiative planned in phase III of its creation. They
+ * are empty if it passed that phase without a design.
+ */
 @Component
 class Design {
 

@@ -21,8 +21,8 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Creates the advisory council, director's appointment and working groups that the director confirmed from the phase III
- * design.
+ * Creates the advisory council, the director's appointment and the working groups that were planned in phase III, once the
+ * director has confirmed them.
  */
 @Component
 @Transactional(propagation = Propagation.MANDATORY)

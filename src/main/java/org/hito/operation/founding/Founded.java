@@ -1,6 +1,9 @@
 package org.hito.operation.founding;
 
-/** The structures that are founded from the phase III design. */
+/**
+ * The structures that an initiative sets up from its phase III design: the advisory council, the director's appointment and
+ * working groups.
+ */
 public enum Founded {
     /** The advisory council with its nine members (Q31). */
     ADVISERS,

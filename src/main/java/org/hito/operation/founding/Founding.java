@@ -5,7 +5,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The founding of one designed structure, open or done. Its id is the business key of the model {@code founding}.
+ * The job of setting up one planned structure of an initiative: its advisory council, director or working groups. Its id is
+ * the business key of the process {@code founding}.
  *
  * @param doneAt null while its task is open
  */

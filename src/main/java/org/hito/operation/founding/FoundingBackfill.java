@@ -13,7 +13,10 @@ import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** At startup, opens the founding tasks, once, for initiatives that were formalised before Hito had foundings. */
+/**
+ * At startup, opens the tasks to set up the advisory council, director and working groups, once, for initiatives that were
+ * formalised before Hito had these tasks.
+ */
 @Component
 class FoundingBackfill {
 

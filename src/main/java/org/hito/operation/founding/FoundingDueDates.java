@@ -8,8 +8,8 @@ import org.hito.platform.WorkingDays;
 import org.springframework.stereotype.Component;
 
 /**
- * Calculates the due dates of founding tasks, and when a director's term is up for renewal. The periods are Hito's own
- * choice; the method gives none.
+ * Calculates the due dates of the tasks that set up an initiative's advisory council, director and working groups, and when
+ * a director's term is up for renewal. The periods are Hito's own choice; the chamber's method gives none.
  */
 @Component
 public class FoundingDueDates {

@@ -4,7 +4,7 @@ import org.hito.initiative.PagePart;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** Navigation links to the founding checklist. */
+/** Navigation links to the checklist for setting up an initiative's advisory council, director and working groups. */
 @Configuration(proxyBeanMethods = false)
 class FoundingMenu {
 

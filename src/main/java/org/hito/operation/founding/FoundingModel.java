@@ -2,7 +2,10 @@ package org.hito.operation.founding;
 
 import java.util.Set;
 
-/** Constants of the process model that runs one founding. Its business key is the founding's id. */
+/**
+ * Constants of the BPMN process that sets up an initiative's advisory council, director or working groups. Its business key
+ * is the id of the {@link Founding}.
+ */
 public final class FoundingModel {
 
     public static final String ID = "founding";

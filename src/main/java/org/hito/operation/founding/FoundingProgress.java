@@ -18,7 +18,10 @@ import org.hito.project.register.WorkingGroup;
 import org.hito.project.register.WorkingGroups;
 import org.springframework.stereotype.Component;
 
-/** Determines how much of an initiative's design exists. It reads the actual records, regardless of how they were created. */
+/**
+ * Determines which of an initiative's planned structures (advisory council, director, working groups) already exist. It
+ * reads the actual records, regardless of how they were created.
+ */
 @Component
 class FoundingProgress implements UnfoundedStructures {
 

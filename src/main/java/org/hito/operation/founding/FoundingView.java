@@ -7,7 +7,7 @@ import org.hito.platform.AsOfTime;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The founding progress of an initiative.
+ * An initiative's progress in setting up its advisory council, director and working groups.
  *
  * @param things empty until its council has approved the design
  */

@@ -14,7 +14,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Stores open and completed foundings. */
+/**
+ * Stores each {@link Founding}: the open or completed job of setting up an initiative's advisory council, director or
+ * working groups.
+ */
 @Component
 public class Foundings {
 

@@ -22,7 +22,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Opens a founding task for each designed structure that does not exist yet. */
+/**
+ * Opens a task to set up each planned structure of an initiative (advisory council, director, working groups) that does not
+ * exist yet.
+ */
 @Component
 @Transactional(propagation = Propagation.MANDATORY)
 class OpenFoundings {

@@ -22,7 +22,10 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
-/** Shows how much of an initiative's design is founded to anyone who sees it, and the next steps to its team. */
+/**
+ * Shows which of an initiative's planned structures (advisory council, director, working groups) exist to anyone who sees
+ * it, and the next steps to its team.
+ */
 @Component
 @Order(1)
 public class ReadFoundings implements OverviewFollowUps {

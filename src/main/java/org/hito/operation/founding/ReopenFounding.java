@@ -16,7 +16,10 @@ import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.hito.workflow.task.TaskOperations;
 
-/** The director or the professional reopens the task for something that was founded only in part, or no longer exists. */
+/**
+ * Reopens the task to set up an advisory council, director or working groups that are incomplete or no longer exist. The
+ * director or the team's professional may do so.
+ */
 @CommandRoute(
         name = "take-up-founding",
         summary = "Reopen the founding task for ADVISERS, DIRECTION or GROUPS",

@@ -16,7 +16,7 @@ import org.hito.register.Registers;
 import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;
 
-/** Declares regional goals and the links to them. */
+/** Declares the record types of regional goals and of the links to them. */
 @Component
 class GoalRecords implements RecordDeclaration {
 

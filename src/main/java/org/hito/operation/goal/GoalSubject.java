@@ -3,7 +3,7 @@ package org.hito.operation.goal;
 import java.util.UUID;
 
 /**
- * A record that can be linked to goals.
+ * A plan action, project or indicator that can be linked to regional goals.
  *
  * @param counts false for a cancelled project and for an action of a closed year
  */

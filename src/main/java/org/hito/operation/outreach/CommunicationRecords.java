@@ -21,7 +21,7 @@ import org.hito.register.Registers;
 import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;
 
-/** Declares the communications of an initiative. */
+/** Declares the record type of an initiative's communications to its audiences. */
 @Component
 class CommunicationRecords implements RecordDeclaration {
 

@@ -7,7 +7,8 @@ import java.util.UUID;
 import java.util.function.Function;
 
 /**
- * Published when a plan is submitted. Its actions get new ids, also those that were in its last version or in last year's plan.
+ * Published when an annual plan is submitted. Submitting gives every action a new id, so this event maps the new ids to the
+ * same actions in the previous version or last year's plan.
  *
  * @param predecessors for the id of an action, the id of the one that it continues
  */

@@ -15,7 +15,10 @@ import org.springframework.core.annotation.Order;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Stores a new version of a representation, for example after a meeting or a result. */
+/**
+ * Stores a new version of a representation (an issue that the initiative raises with a government for its firms), for
+ * example after a meeting or a result.
+ */
 @Order(2)
 @CommandRoute(
         name = "record-representation",

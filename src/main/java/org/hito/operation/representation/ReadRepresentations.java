@@ -13,7 +13,10 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
-/** Reads an initiative's representations, for anyone who sees it: its team, the members of its bodies and auditors. */
+/**
+ * Reads the issues that an initiative raises with governments for its firms. Anyone who sees the initiative may read them:
+ * its team, the members of its councils and auditors.
+ */
 @Component
 @Order(3)
 public class ReadRepresentations implements OpenItemsAtClosure, SubjectLoader<Representation> {

@@ -15,7 +15,10 @@ import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
 import org.springframework.stereotype.Component;
 
-/** Declares what an initiative advocates before public bodies. Each change adds a version. */
+/**
+ * Declares the record type of representations: issues that an initiative raises with a government for its firms. Each change
+ * adds a version.
+ */
 @Component
 class RepresentationRecords implements RecordDeclaration {
 

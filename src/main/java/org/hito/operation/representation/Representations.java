@@ -11,7 +11,10 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Stores the versions of representations. They are append-only. */
+/**
+ * Stores the versions of representations: issues that an initiative raises with a government for its firms. They are
+ * append-only.
+ */
 @Component
 class Representations {
 

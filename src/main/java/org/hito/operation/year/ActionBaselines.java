@@ -11,8 +11,8 @@ import org.hito.results.start.StartingPoints;
 import org.springframework.stereotype.Component;
 
 /**
- * Requires a baseline for an action's indicator before the action starts, and freezes it then. Actions already in progress
- * are not affected.
+ * Requires a baseline (starting value) for a plan action's indicator before the action starts, and freezes it then. Actions
+ * already in progress are not affected.
  */
 @Component
 public class ActionBaselines {

@@ -5,7 +5,10 @@ import org.hito.workflow.deadline.Deadline;
 import org.hito.workflow.deadline.DeadlineSource;
 import org.springframework.stereotype.Component;
 
-/** Unfinished actions of a running annual plan. Those who report on an action get its page, and other readers get the plan. */
+/**
+ * Supplies the end dates of a running annual plan's unfinished actions as deadlines. They link to the action's page for
+ * users who report on it, and to the plan for other readers.
+ */
 @Component
 class ActionDeadlines implements DeadlineSource {
 

@@ -2,7 +2,7 @@ package org.hito.operation.year;
 
 import org.hito.audit.record.LiveTable;
 
-/** The live table of the actions in annual plans. */
+/** Defines the table of annual plan actions that Excel and Power BI read through the REST API. */
 final class ActionLiveTable {
 
     private ActionLiveTable() {}

@@ -20,8 +20,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Adds the stored values of a plan's actions to audit entries, and compares the table with them. An entry about progress or dates has
- * only the values that it changes, so that it cannot make a forged value look right.
+ * Adds the values of annual plan actions to audit entries, and compares the stored actions with those entries to detect
+ * tampering. An entry about progress or dates has only the values that it changes, so that it cannot make a forged value
+ * look right.
  */
 @Component
 class ActionLog {

@@ -8,7 +8,10 @@ import org.hito.workflow.deadline.DeadlineSource;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Component;
 
-/** The report of a running year. After the last quarterly report, tasks carry this date for those who write it. */
+/**
+ * Supplies the due date of a running year's annual report as a deadline. After the last progress report it is hidden from
+ * the report's writers, whose tasks then show that date.
+ */
 @Component
 class AnnualReportDeadlines implements DeadlineSource {
 

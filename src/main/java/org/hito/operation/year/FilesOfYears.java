@@ -8,7 +8,10 @@ import org.hito.initiative.Initiatives;
 import org.hito.initiative.document.ReadGrant;
 import org.springframework.stereotype.Component;
 
-/** Councils may read the files of the steps in a plan or report that was submitted to them, unless they are recused. */
+/**
+ * Lets council members read the files attached to an annual plan or report that was submitted to them, unless they are
+ * recused for a conflict of interest.
+ */
 @Component
 class FilesOfYears implements ReadGrant {
 

@@ -19,8 +19,9 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Drafts an annual plan. A returned plan starts from itself, and the first plan from the schedule of phase IV. Later plans
- * start with the unfinished actions and one action for each weak factor (Q15).
+ * Prefills an annual plan. A plan that the council sent back starts from its last version, and the first plan from the
+ * schedule of phase IV. Later plans start with the unfinished actions and one action for each sustainability factor rated as
+ * weak (Q15).
  */
 @Component
 public class PlanDraft {

@@ -6,7 +6,10 @@ import org.hito.council.item.ItemKind;
 import org.hito.council.round.Recallable;
 import org.springframework.stereotype.Component;
 
-/** A recalled yearly plan is planned again, as a returned one is. */
+/**
+ * Logs that the submitter has withdrawn an annual plan from the council. The team then revises it, as if the council had
+ * sent it back.
+ */
 @Component
 class PlanRecall implements Recallable {
 

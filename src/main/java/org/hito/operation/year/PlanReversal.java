@@ -23,7 +23,10 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Removes the plans of an annulled import, unless somebody has worked with them. An open year that one replaced is planned again. */
+/**
+ * Removes the plans of an annulled import, unless they have been used since. An open year that one of them replaced is
+ * planned again.
+ */
 @Component
 class PlanReversal implements ImportReversal {
 

@@ -7,7 +7,10 @@ import org.hito.council.item.ItemKind;
 import org.hito.council.round.Recallable;
 import org.springframework.stereotype.Component;
 
-/** Reopens the task of a recalled yearly report. The path of a return would close the year. */
+/**
+ * Reopens the task to write the annual report when its submitter withdraws it from the council. It is not treated as sent
+ * back by the council, because the process would then close the year.
+ */
 @Component
 class ReportRecall implements Recallable {
 

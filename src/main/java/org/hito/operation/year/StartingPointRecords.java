@@ -11,8 +11,8 @@ import org.hito.audit.record.RecordType;
 import org.springframework.stereotype.Component;
 
 /**
- * Compares the starting baselines of projects and yearly actions with the audit log. It is here because this is the lowest
- * module that knows both.
+ * Declares the check that compares the frozen baselines of projects and annual plan actions with the audit log. It is in
+ * this module because no lower one knows both.
  */
 @Component
 class StartingPointRecords implements RecordDeclaration {

@@ -6,7 +6,7 @@ import org.hito.initiative.InitiativeYears;
 import org.hito.operation.plan.YearActions;
 import org.springframework.stereotype.Component;
 
-/** Gives other modules the years of an initiative and the open actions of the current one. */
+/** Gives other modules an initiative's operating years, and the unfinished actions of its current annual plan. */
 @Component
 class ThisYear implements InitiativeYears {
 

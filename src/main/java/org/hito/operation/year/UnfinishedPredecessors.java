@@ -11,8 +11,8 @@ import org.hito.operation.plan.YearActions;
 import org.springframework.stereotype.Component;
 
 /**
- * Handles actions that started before their predecessors ended. Such a report is accepted, and is logged with the unfinished
- * predecessors.
+ * Finds the unfinished actions that a plan action must wait for. An action may still be reported as started; the early start
+ * is then logged with those predecessors.
  */
 @Component
 public class UnfinishedPredecessors {

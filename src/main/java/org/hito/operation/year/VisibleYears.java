@@ -19,8 +19,8 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Loads years for anyone who sees the initiative. Its council and advisers can read a plan as soon as it exists. A member
- * with a conflict of interest cannot read the content that it concerns.
+ * Loads an initiative's operating years for anyone who sees it. Its council and advisers can read a plan as soon as it
+ * exists. A member with a conflict of interest cannot read the content that it concerns.
  */
 @Component
 public class VisibleYears {

@@ -7,7 +7,7 @@ import org.hito.platform.Sha256;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A frozen annual plan or report, as a body received it.
+ * An unchangeable copy of an annual plan or report, as it was submitted to a council.
  *
  * @param number within the year, from 1
  * @param item the council's matter, or null

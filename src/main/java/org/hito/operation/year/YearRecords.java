@@ -29,7 +29,7 @@ import org.hito.council.item.ItemVisibilitySql;
 import org.hito.platform.Ids;
 import org.springframework.stereotype.Component;
 
-/** Declares operating years and their actions. */
+/** Declares the record types of an initiative's operating years and the actions in their plans. */
 @Component
 public class YearRecords implements RecordDeclaration {
 

@@ -11,8 +11,8 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
 /**
- * Writes the summary of about ten lines that a body reads first about a plan or report. It is frozen in the submitter's
- * language.
+ * Writes the summary of about ten lines that a council reads first about an annual plan or report. It is stored in the
+ * submitter's language and does not change.
  */
 @Component
 class YearSubmissionTexts implements TitleTemplates {

@@ -11,7 +11,7 @@ import org.hito.workflow.task.DoneStep;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A year as pages show it and bodies receive it: its plan, reports and results.
+ * An initiative's operating year as pages show it and councils receive it: its plan, reports and results.
  *
  * @param evaluation null until there is one
  * @param summary the director's summary in the annual report, or null

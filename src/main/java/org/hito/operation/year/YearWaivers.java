@@ -10,7 +10,10 @@ import org.hito.workflow.migration.StepWaivers;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** An operating initiative submits no dossier, so the council reads about waived steps in its next plan or report. */
+/**
+ * Builds the lines that show the council which process steps were waived since the last submission. They are appended to the
+ * next annual plan or report, because an operating initiative submits no other document that would list them.
+ */
 @Component
 class YearWaivers {
 

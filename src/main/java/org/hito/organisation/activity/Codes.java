@@ -6,7 +6,8 @@ import org.hito.form.activity.ActivityCodes;
 import org.hito.organisation.activity.OrganisationActivity.CiiuRevision;
 
 /**
- * The activity codes of an organisation, or those that a file gives it. Codes that are not known are empty.
+ * The economic activity codes (CIIU, Colombia's ISIC) of an organisation, as stored or as read from a file. Unknown codes
+ * are empty.
  *
  * @param others separated by commas
  */

@@ -17,7 +17,10 @@ import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Declares and reads activity codes. Anyone who may read the register may read them. */
+/**
+ * Reads organisations' economic activity codes and declares their record type. Anyone who may read the directory of
+ * organisations may read them.
+ */
 @Component
 public class OrganisationActivities implements RecordDeclaration {
 

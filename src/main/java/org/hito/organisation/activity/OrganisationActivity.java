@@ -7,7 +7,7 @@ import org.hito.form.activity.ActivityClasses;
 import org.hito.form.activity.ActivityCodes;
 
 /**
- * The CIIU classes of an organisation. Codes that are not known are empty.
+ * An organisation's economic activity codes (CIIU, Colombia's ISIC). Unknown codes are empty.
  *
  * @param otherCodes separated by commas
  */

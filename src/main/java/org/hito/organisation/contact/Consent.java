@@ -2,5 +2,5 @@ package org.hito.organisation.contact;
 
 import java.time.LocalDate;
 
-/** For what, how and when the people of an imported list agreed to the consent text. */
+/** The data protection consent stated for all contacts in an imported list: its purpose, and how and when it was obtained. */
 public record Consent(ContactPurpose purpose, ConsentWay obtained, LocalDate consentedOn) {}

@@ -8,7 +8,7 @@ import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
 import org.springframework.stereotype.Component;
 
-/** Declares the contact persons of organisations. */
+/** Declares the record type and audit events of organisations' contact persons. */
 @Component
 class ContactRecords implements RecordDeclaration {
 

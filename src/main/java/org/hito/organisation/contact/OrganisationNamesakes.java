@@ -3,7 +3,7 @@ package org.hito.organisation.contact;
 import org.hito.identity.erasure.Namesakes;
 import org.springframework.stereotype.Component;
 
-/** Protects the names of organisations and their contacts when somebody with the same name is erased. */
+/** Protects the names of organisations and their contacts when a person with the same name is erased. */
 @Component
 class OrganisationNamesakes implements Namesakes {
 

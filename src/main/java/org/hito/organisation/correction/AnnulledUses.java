@@ -3,7 +3,10 @@ package org.hito.organisation.correction;
 import java.util.List;
 import java.util.UUID;
 
-/** Annulled records whose rows still refer to an organisation. They do not prevent its annulment, and are deleted with it. */
+/**
+ * Finds and deletes a module's annulled records that still refer to an organisation. They do not prevent annulling the
+ * organisation, and are deleted with it.
+ */
 public interface AnnulledUses {
 
     /** The ids of those that the current user may remove. */

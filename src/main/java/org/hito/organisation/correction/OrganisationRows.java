@@ -6,7 +6,10 @@ import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Deletes an organisation and the rows that belong to it. As-of views still read their earlier versions. */
+/**
+ * Deletes an organisation and the database rows that belong to it. Pages shown as of an earlier date still read their old
+ * versions.
+ */
 @Component
 class OrganisationRows {
 

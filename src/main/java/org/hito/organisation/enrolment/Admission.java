@@ -23,9 +23,9 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Decides whether a firm that a form or import names may participate. Every entry point uses the same eligibility table and
- * primary identity rule. It never fails the caller: a firm that is not admitted stays in the initiative's register with the
- * reasons.
+ * Decides whether a firm that a form or import names may participate in an initiative. Every caller uses the same
+ * eligibility table, and the same rule that a firm in two initiatives declares a primary one. It never fails the caller: a
+ * firm that is not admitted stays in the initiative's register with the reasons.
  */
 @Component
 class Admission {

@@ -16,7 +16,10 @@ import org.hito.platform.Permission;
 import org.hito.workflow.task.InAppNotifications;
 import org.jspecify.annotations.Nullable;
 
-/** Applies all verdicts that a change of the region has outdated. It drops no firm that takes part. */
+/**
+ * Updates the eligibility of an initiative's firms after the region's list of municipalities has changed. It never removes a
+ * firm that already participates.
+ */
 @CommandRoute(
         name = "apply-region-changes",
         summary = "Apply the verdicts that changed with the community's region; for the director",

@@ -8,7 +8,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Records the primary initiative of a firm that is in two (Q38). */
+/** Records which initiative is the primary one of a firm that participates in two (Q38). */
 @Component
 public class DeclareIdentity {
 

@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /**
- * Reads from the audit log the firm of each decided enrolment, whose row must never disappear. There are two exceptions: a
- * rejection by the rules is replaced by the next verdict, and the enrolment of a firm named by mistake is deleted with it.
+ * Reads the firm of each decided enrolment from the audit log, for the tamper check. Such an enrolment's row must never
+ * disappear, with two exceptions: a rejection by the eligibility rules is replaced by the next result, and the enrolment of
+ * a firm named by mistake is deleted with that firm.
  */
 final class EnrolmentFirmReading implements Reading {
 

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Declares the enrolments of firms, with the reasons for admitting or declining them. */
+/** Declares the record type of firms' enrolments in initiatives, with the reasons for admitting or declining them. */
 @Component
 class EnrolmentRecords implements RecordDeclaration {
 

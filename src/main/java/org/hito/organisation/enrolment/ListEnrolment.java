@@ -35,7 +35,7 @@ public class ListEnrolment {
 
     /**
      * @param reasons codes for {@link Eligibility#messageKey}
-     * @param settled whether it takes part already or somebody has decided about it, so that a list changes nothing
+     * @param settled whether it already takes part or its enrolment has been decided, so that a list changes nothing
      */
     public record Verdict(EnrolmentStatus standing, List<String> reasons, boolean settled) {}
 

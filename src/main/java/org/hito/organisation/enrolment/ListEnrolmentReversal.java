@@ -106,7 +106,7 @@ class ListEnrolmentReversal implements ImportReversal {
         if (last != null && last.living()) {
             drop.end(last, currentUser.person(), grounds);
         }
-        // A departure that somebody recorded before the import stays.
+        // A departure that was recorded before the import is preserved.
         jdbc.sql(
                         """
                         DELETE FROM enrolment

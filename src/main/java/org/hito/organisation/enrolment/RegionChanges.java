@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
-/** Finds the firms whose verdict was given under another region than today's, and notifies their directors. */
+/**
+ * Finds the firms whose eligibility was decided before the region's list of municipalities changed, and notifies the
+ * directors of their initiatives.
+ */
 @Component
 public class RegionChanges {
 

@@ -5,7 +5,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.annotation.Order;
 
-/** Asks a new community for its region. */
+/** The setup step that asks a new installation for its region: the municipalities whose firms may participate. */
 @Configuration(proxyBeanMethods = false)
 class RegionSetupStep {
 

@@ -8,7 +8,10 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.springframework.stereotype.Component;
 
-/** Declares merges of organisations. The candidates for a merge are computed again after each one. */
+/**
+ * Declares the record type and audit events for merges of duplicate organisations. Possible duplicates are computed again
+ * after each merge.
+ */
 @Component
 class MergeRecords implements RecordDeclaration {
 

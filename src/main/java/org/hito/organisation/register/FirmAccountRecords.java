@@ -12,7 +12,10 @@ import org.hito.platform.AsOfTime;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Compares the firm of each account with the audit log, because an account can read the data of its firm. */
+/**
+ * Declares the tamper check that compares the firm of each user account with the audit log. It matters because an account
+ * can read the data of its firm.
+ */
 @Component
 class FirmAccountRecords implements RecordDeclaration {
 

@@ -8,7 +8,7 @@ import org.hito.initiative.FirmsOfCluster;
 import org.hito.initiative.KnownFirms;
 import org.springframework.stereotype.Component;
 
-/** Provides a cluster's firms from the initiative's participant register. */
+/** Gives other modules the names and ids of the firms among an initiative's participants. */
 @Component
 class FirmsOfRegister implements FirmsOfCluster {
 

@@ -2,7 +2,7 @@ package org.hito.organisation.register;
 
 import java.util.List;
 
-/** The groups of organisation types that the method counts (Q2, Q6). */
+/** The sectors into which organisation types are grouped, such as firms, public bodies and academia (Q2, Q6). */
 public enum KindGroup {
     FIRMS,
     PUBLIC,

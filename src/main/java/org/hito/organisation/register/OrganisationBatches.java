@@ -100,7 +100,7 @@ public class OrganisationBatches {
         return batch.matching(normalised);
     }
 
-    /** The organisation that each id stands for today. One that was merged leads to its survivor. */
+    /** The current organisation for each id. The id of a merged organisation resolves to its survivor. */
     public Map<UUID, Organisation> current(Collection<UUID> ids) {
         return batch.current(ids);
     }

@@ -4,7 +4,7 @@ import org.hito.audit.record.LiveTable;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.platform.TaxId;
 
-/** The register of organisations as a live table. It has no contacts. */
+/** Defines the table of organisations that Excel and Power BI read through the REST API. It includes no contact persons. */
 public final class OrganisationLiveTable {
 
     private OrganisationLiveTable() {}

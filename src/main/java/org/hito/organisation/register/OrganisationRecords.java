@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Declares organisations in the community's directory, and as participants of an initiative. */
+/** Declares the record types of organisations, both in the directory and as participants of an initiative. */
 @Component
 class OrganisationRecords implements RecordDeclaration {
 

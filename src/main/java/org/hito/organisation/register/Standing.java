@@ -1,6 +1,6 @@
 package org.hito.organisation.register;
 
-/** An organisation's status in an initiative's register. */
+/** An organisation's participation status in an initiative. */
 public enum Standing {
     PARTICIPANT,
     /** It joined before the rules were applied and fails them. The director decides whether it stays. */

@@ -1,6 +1,6 @@
 package org.hito.organisation.register;
 
-/** Builds SQL that resolves an organisation id to its survivor after any merge. */
+/** Builds SQL that resolves an organisation id to the organisation that it was merged into, if any. */
 public final class SurvivingOrganisationSql {
 
     private SurvivingOrganisationSql() {}

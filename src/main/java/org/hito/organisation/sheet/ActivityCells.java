@@ -19,7 +19,10 @@ import org.hito.spreadsheet.mapping.Remark;
 import org.hito.spreadsheet.table.Sheet;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the CIIU codes of a sheet. Their revision is decided for the whole file. */
+/**
+ * Reads the economic activity codes (CIIU, Colombia's ISIC) in a spreadsheet of organisations. The edition of the
+ * classification is detected once for the whole file.
+ */
 final class ActivityCells {
 
     private static final String REVISION = "ciiuRevision";

@@ -12,7 +12,10 @@ import org.hito.platform.Permission;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 
-/** Chooses the initiative that the organisations of a preview will join. Nothing is enrolled before the confirmation. */
+/**
+ * Chooses the initiative that the organisations of an uploaded spreadsheet will join. Nobody is enrolled until the import is
+ * confirmed.
+ */
 @CommandRoute(
         name = "choose-import-enrolment",
         summary = "Choose the initiative that a list's firms will join; the response has the eligibility verdicts",

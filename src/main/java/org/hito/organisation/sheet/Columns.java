@@ -15,7 +15,7 @@ import org.hito.spreadsheet.value.YesNo;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the cells of a mapped sheet by {@link Column}.
+ * Reads the cells of an uploaded spreadsheet of organisations by {@link Column}.
  *
  * @param kind of all rows, if no column has it
  */

@@ -11,7 +11,7 @@ import org.hito.platform.NameNormaliser;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The corrections that a line makes to a registered organisation.
+ * The changes that a row of an imported spreadsheet makes to an organisation that is already registered.
  *
  * @param told the line's values; empty cells and mere spelling differences correct nothing
  * @param kindTold whether the kind comes from a column rather than from one answer for all lines

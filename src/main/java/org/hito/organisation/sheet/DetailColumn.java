@@ -1,6 +1,9 @@
 package org.hito.organisation.sheet;
 
-/** What a column may hold besides a {@link Column}, whose constants the REST API has released and cannot extend. */
+/**
+ * The extra column types of an organisation spreadsheet: activity codes and contact details. They are separate from
+ * {@link Column}, because its constants are published in the REST API and cannot be extended.
+ */
 public enum DetailColumn {
     MAIN_ACTIVITY,
     OTHER_ACTIVITIES,

@@ -11,7 +11,10 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Stores which organisation each valid row of a preview names, with its activity codes and its person. */
+/**
+ * Stores, for each valid row of an uploaded spreadsheet, the organisation that it names, its activity codes and its contact
+ * person.
+ */
 @Component
 class DetailTable {
 

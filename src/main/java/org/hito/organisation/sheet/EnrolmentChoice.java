@@ -8,7 +8,7 @@ import org.hito.organisation.register.OrganisationFacts;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The initiative that a list's organisations join, and what the user has stated once for all firms that lack it.
+ * The initiative that the organisations of an imported spreadsheet join, and default values for the firms that lack them.
  *
  * @param constituted whether the firms of which it is not known are legally constituted
  */

@@ -24,8 +24,8 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
 /**
- * Shows, field by field, the lines that differ from a registered organisation, and applies the selected changes. The others
- * stay listed until the file is deleted.
+ * Shows, field by field, where an uploaded spreadsheet differs from registered organisations, and applies the selected
+ * changes. The others stay listed until the file is deleted.
  */
 @Component
 public class FileCorrections {

@@ -13,7 +13,10 @@ import org.hito.spreadsheet.table.Sheet;
 import org.hito.spreadsheet.table.Workbook;
 import org.jspecify.annotations.Nullable;
 
-/** The columns of rows for a form's list. Without headings, they are in the order of the list's fields. */
+/**
+ * Maps spreadsheet columns to the fields of a repeating list in a form. Without headings, the columns are in the order of
+ * the list's fields.
+ */
 final class GridSchema implements ImportSchema {
 
     static final String CHAIN_LINK = "chainLink";

@@ -9,7 +9,7 @@ import org.hito.spreadsheet.mapping.Vocabulary;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
 
-/** Recognises the free wording of a form's questions, such as "NIT de su empresa", by the words in it. */
+/** Recognises freely worded column headings, such as the survey question "NIT de su empresa", by their keywords. */
 @Component
 class HeadingKeywordMatcher {
 

@@ -8,13 +8,13 @@ import org.hito.organisation.register.Organisations;
 import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;
 
-/** Declares imports of organisations from a spreadsheet. */
+/** Declares the record type and audit events for imports of organisations from a spreadsheet. */
 @Component
 class ImportRecords implements RecordDeclaration {
 
     static final String KIND = "organisations";
 
-    /** Whoever may change the register may annul an import. Each enrolment and contact also needs its own permission. */
+    /** Anyone who may change the register may annul an import. Each enrolment and contact also needs its own permission. */
     @Bean
     static ImportKind organisationImports(Organisations organisations) {
         return new ImportKind(

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Finds the rows that agree with the register. It runs before validation, because an export may hold organisations that the form would
- * reject, such as one without a kind, or one that was merged into another.
+ * Finds the spreadsheet rows that match an already registered organisation. It runs before validation, because a re-imported
+ * export may hold organisations that the form would reject, such as one without a kind, or one that was merged into another.
  */
 @Component
 class KnownLines {

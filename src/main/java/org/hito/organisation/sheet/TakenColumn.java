@@ -3,7 +3,7 @@ package org.hito.organisation.sheet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A column of an uploaded file and the field that it was mapped to.
+ * A column of an uploaded spreadsheet and the organisation field that it was mapped to.
  *
  * @param heading as written in the file
  * @param column the field of the organisation that it holds, or null

@@ -17,7 +17,10 @@ import org.hito.spreadsheet.table.Cell;
 import org.hito.spreadsheet.table.Sheet;
 import org.hito.spreadsheet.value.NoValue;
 
-/** Reads the tax ids of a sheet. Whether they end in their check digit, and whose they are, is decided for the whole column. */
+/**
+ * Reads the tax ids of a spreadsheet. It decides once for the whole column whether they include their check digit, and
+ * whether they identify organisations or people.
+ */
 public final class TaxIdCells {
 
     static final String CHECK_DIGIT = "checkDigit";

@@ -12,7 +12,10 @@ import org.springframework.security.crypto.keygen.StringKeyGenerator;
 import org.springframework.stereotype.Component;
 import org.springframework.web.servlet.support.RequestDataValueProcessor;
 
-/** Adds a hidden key to every POST form. Spring uses a single processor for hidden fields, so this wraps the one for the CSRF token. */
+/**
+ * Adds a hidden idempotency key to every POST form, so that a double click takes effect once. Spring uses a single processor
+ * for hidden fields, so this wraps the one for the CSRF token.
+ */
 @Component
 class FormKeys implements BeanPostProcessor {
 

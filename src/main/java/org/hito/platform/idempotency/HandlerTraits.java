@@ -4,7 +4,10 @@ import java.util.List;
 import org.springframework.core.MethodParameter;
 import org.springframework.web.method.HandlerMethod;
 
-/** The properties of a request handler that follow from the command declarations. */
+/**
+ * Describes a controller method for the duplicate request check: which parameters are its input, and whether it must run
+ * even for a repeated request. Both follow from the command declarations.
+ */
 public interface HandlerTraits {
 
     /** The parameters through which the handler or its command receives input. */

@@ -3,7 +3,10 @@ package org.hito.platform.idempotency;
 import org.hito.platform.ProblemException;
 import org.springframework.http.HttpStatus;
 
-/** A request that cannot run because of an earlier one with its key. The type tells a client whether to retry. */
+/**
+ * Thrown if an earlier request with the same idempotency key prevents this one from running. The problem type tells a client
+ * whether to retry.
+ */
 final class IdempotencyConflict extends ProblemException {
 
     private final String type;

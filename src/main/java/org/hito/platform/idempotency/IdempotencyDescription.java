@@ -11,7 +11,7 @@ import java.util.Objects;
 import org.springdoc.core.customizers.GlobalOpenApiCustomizer;
 import org.springframework.stereotype.Component;
 
-/** Adds the key, the replay header and the conflict to every POST operation of the OpenAPI document. */
+/** Adds the idempotency key header, the replay header and the 409 conflict to every POST operation of the OpenAPI document. */
 @Component
 class IdempotencyDescription implements GlobalOpenApiCustomizer {
 

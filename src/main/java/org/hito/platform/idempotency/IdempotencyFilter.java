@@ -9,7 +9,10 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 import org.springframework.web.filter.OncePerRequestFilter;
 
-/** Makes the body of a keyed request readable twice, and lets its duplicates proceed however it ends. */
+/**
+ * Makes the body of a request with an idempotency key readable twice. When the request ends, even with an error, it releases
+ * the duplicates that wait for it.
+ */
 @Component
 class IdempotencyFilter extends OncePerRequestFilter {
 

@@ -33,7 +33,10 @@ import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
-/** Checks the key of a POST after authentication and access checks, and replaces the handler's outcome with a replay where needed. */
+/**
+ * Checks the idempotency key of a POST after authentication and access checks, and answers a repeated request with the
+ * stored response.
+ */
 @Component
 class IdempotencyInterceptor implements HandlerInterceptor, HandlerExceptionResolver, Ordered {
 

@@ -16,7 +16,7 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The table of used keys and their responses. */
+/** Stores used idempotency keys and their responses. */
 @Component
 public class IdempotencyKeys {
 

@@ -7,8 +7,9 @@ import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
 
 /**
- * Writes the key in the transaction that commits the effect. If another instance has committed the same key meanwhile, this transaction
- * rolls back. Nothing is reserved beforehand, so a request that is killed leaves its key free.
+ * Stores a request's idempotency key in the transaction that commits its changes. If another instance has committed the same
+ * key meanwhile, this transaction rolls back. Nothing is reserved beforehand, so a request that is killed leaves its key
+ * free.
  */
 @Component
 class KeyCommitListener implements TransactionExecutionListener {

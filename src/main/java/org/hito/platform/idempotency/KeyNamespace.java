@@ -1,6 +1,9 @@
 package org.hito.platform.idempotency;
 
-/** Authentication details that separate the keys of one account, so that a token cannot replay what only another token may request. */
+/**
+ * Authentication details that separate the idempotency keys within one account, so that an API token cannot replay a
+ * response that only another token may request.
+ */
 public interface KeyNamespace {
 
     /** Empty for the account's common keys. */

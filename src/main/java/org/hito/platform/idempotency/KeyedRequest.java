@@ -7,7 +7,7 @@ import org.springframework.transaction.TransactionExecution;
 import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.context.request.ServletRequestAttributes;
 
-/** The state of one POST that carries a key. Only the request's own thread uses it. */
+/** The state of one POST that carries an idempotency key. Only the request's own thread uses it. */
 final class KeyedRequest {
 
     static final String ATTRIBUTE = KeyedRequest.class.getName();

@@ -16,7 +16,10 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/** Decides whether a request runs or gets an earlier response. A request that waits holds no database connection. */
+/**
+ * Decides whether a request with an idempotency key runs, waits for a running duplicate, or gets the stored response. A
+ * request that waits holds no database connection.
+ */
 @Component
 class KeyedRequests {
 

@@ -3,7 +3,10 @@ package org.hito.platform.list;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Provides lists with the record types that can be corrected and annulled. Without an implementation, lists offer neither. */
+/**
+ * Decides whether a list page offers the correction and annulment of a record type. Without an implementation, lists offer
+ * neither.
+ */
 public interface ListedRecords {
 
     /**

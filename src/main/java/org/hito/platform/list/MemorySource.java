@@ -14,7 +14,7 @@ import org.hito.platform.SearchPatterns;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.i18n.LocaleContextHolder;
 
-/** A short list that is loaded as a whole. Rows with equal values keep the order in which they were given. */
+/** Supplies the rows of a short list from memory. Rows with equal values keep the order in which they were given. */
 final class MemorySource<T> extends ListSource<T> {
 
     private final List<T> rows;

@@ -25,9 +25,11 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 
 /**
- * A list that can grow. The database sorts, filters and pages it by key. Give its default order an index that ends in the id.
+ * Supplies the rows of a list of any size from an SQL query. The database sorts, filters and pages them by key. Give the
+ * default order an index that ends in the id.
  *
- * <p>The query must return a unique UUID named {@code id}, and have no {@code ORDER BY} or {@code LIMIT}. Its parameters are named.
+ * <p>The query must return a unique UUID named {@code id}, and have no {@code ORDER BY} or {@code LIMIT}. Its parameters are
+ * named.
  */
 public final class SqlSource<T> extends ListSource<T> {
 

@@ -22,7 +22,10 @@ import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandl
 import org.springframework.web.util.pattern.PathPattern;
 import org.springframework.web.util.pattern.PathPatternParser;
 
-/** A GET route at or below the page of a record can be read as of a date, unless its handler is {@link TodayOnly} or {@link Timeless}. */
+/**
+ * Decides which routes can show data as of a past date: every GET route at or below the page of a record, unless its handler
+ * is {@link TodayOnly} or {@link Timeless}.
+ */
 @Component
 class AsOfRoutes implements AsOfPaths {
 

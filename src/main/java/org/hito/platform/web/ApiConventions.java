@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.springdoc.core.utils.SpringDocAnnotationsUtils;
 
-/** What the OpenAPI operations of controllers and commands have in common. */
+/** Helpers that give every operation in the OpenAPI document its tag and the standard error responses. */
 public final class ApiConventions {
 
     static final String PROBLEM = "Problem";

@@ -1,6 +1,9 @@
 package org.hito.platform.web;
 
-/** Says how a path treats {@code ?at=}. All paths are without a query string. */
+/**
+ * Says whether a URL path supports the parameter {@code ?at=}, which shows data as of a past date. All paths are without a
+ * query string.
+ */
 public interface AsOfPaths {
 
     /** The parameter with the date, for pages and the API alike. */

@@ -17,7 +17,10 @@ import org.springframework.web.method.annotation.MethodArgumentTypeMismatchExcep
 import tools.jackson.databind.exc.MismatchedInputException;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Names the parameter or JSON field that could not be converted, and the type that it needs. */
+/**
+ * Builds the error response for a request parameter or JSON field that could not be converted. It names the field and the
+ * expected type.
+ */
 final class BindingProblems {
 
     private BindingProblems() {}

@@ -6,7 +6,10 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Marks a handler that counts against an hourly allowance, which all its handlers share per person. */
+/**
+ * Marks a controller method whose downloads are rate-limited per person and hour. All methods with the same allowance share
+ * one limit.
+ */
 @Documented
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)

@@ -20,7 +20,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.method.HandlerMethod;
 
-/** The request parameters that a handler reads. */
+/** Finds the names of the request parameters that a controller method reads. */
 public final class HandlerParameters {
 
     /** A generated handler, whose parameters do not appear in its method signature. */

@@ -1,7 +1,8 @@
 package org.hito.platform.web;
 
 /**
- * Declare this bean to give a route the limit {@code hito.max-large-upload}. Its handler must stream the file.
+ * A bean that raises the upload size limit of one route to {@code hito.max-large-upload}. The route's handler must stream
+ * the file.
  *
  * @param path a pattern such as {@code /initiatives/{id}/business-base}; it also covers the same path below {@code /api}
  */

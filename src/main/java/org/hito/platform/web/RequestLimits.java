@@ -12,7 +12,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.util.unit.DataSize;
 import org.springframework.web.multipart.MaxUploadSizeExceededException;
 
-/** Names the limit when Tomcat rejects a form or an upload; Spring reports all of these as the same error. */
+/**
+ * Adds to an error response a message that says which size limit a form or an upload exceeded. Spring reports all of
+ * Tomcat's limits as the same error.
+ */
 @Component
 class RequestLimits {
 

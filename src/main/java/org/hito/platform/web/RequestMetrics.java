@@ -11,7 +11,7 @@ import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.ApplicationContext;
 import org.springframework.stereotype.Component;
 
-/** Publishes the counters that Tomcat keeps anyway, so requests need no instrumentation. */
+/** Publishes Tomcat's own request counters as Micrometer metrics, so requests need no extra instrumentation. */
 @Component
 class RequestMetrics implements MeterBinder {
 

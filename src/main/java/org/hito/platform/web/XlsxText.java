@@ -2,7 +2,7 @@ package org.hito.platform.web;
 
 import java.util.regex.Pattern;
 
-/** Text for a cell of an XLSX file. */
+/** Escapes text for an XLSX cell, so that a sequence such as {@code _x0020_} is not read as a character code. */
 public final class XlsxText {
 
     private static final Pattern LOOKS_ESCAPED = Pattern.compile("_(?=x\\p{XDigit}{4}_)");

@@ -17,7 +17,10 @@ import org.hito.audit.record.RecordType;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Declares the record types for a project's gate assessments, and for its scope flags with their answers. */
+/**
+ * Declares the record types for a project's gate assessments, and for its scope flags (warnings that it exceeds the
+ * initiative's remit) with their answers.
+ */
 @Component
 class AssessmentRecords implements RecordDeclaration {
 

@@ -9,7 +9,7 @@ import org.springframework.core.annotation.Order;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Projects with a gate decision prevent the annulment of their initiative. */
+/** Lists the projects that prevent an initiative from being annulled as a mistake: those that already have a gate decision. */
 @Component
 @Order(2)
 class DependentProjects implements InitiativeDependents {

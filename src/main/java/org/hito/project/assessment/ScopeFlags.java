@@ -5,7 +5,10 @@ import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Stores the scope flags of a project's latest screening and their answers. */
+/**
+ * Stores a project's scope flags (warnings that it exceeds the initiative's remit) from its latest screening, and the
+ * director's answers to them.
+ */
 @Component
 public class ScopeFlags {
 

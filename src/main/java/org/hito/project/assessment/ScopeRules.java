@@ -6,8 +6,8 @@ import java.util.Map;
 import org.hito.workflow.engine.Decisions.Evaluation;
 
 /**
- * Maps screening answers to the decision table that defines the remit of an initiative's management (Q30), and its result to
- * scope flags.
+ * Prepares the inputs of the decision table that checks whether a project is within the remit of the initiative's management
+ * (Q30), and converts its result to warnings ({@link ScopeFlag}).
  */
 public final class ScopeRules {
 

@@ -6,8 +6,8 @@ import org.hito.project.register.BudgetPart;
 import org.hito.project.register.ProjectSheet;
 
 /**
- * A project as councils and advisers read it: the description from their latest sheet, with today's stage and totals. Plans,
- * assessments and contributions stay on the sheet, where their date is clear.
+ * Builds the restricted view of a project for councils and advisers: the description last submitted to them (the project
+ * sheet), with today's stage and totals. Plans, assessments and contributions are shown only on the dated sheet.
  */
 final class CouncilView {
 

@@ -5,7 +5,7 @@ import org.hito.council.item.FrozenDocumentRenderer;
 import org.hito.project.register.ProjectSheets;
 import org.springframework.stereotype.Component;
 
-/** Provides a submitted project sheet in readable form, as its page shows it. */
+/** Renders a project sheet (the frozen description submitted to a council) in readable form, as its page shows it. */
 @Component
 class ProjectSheetRenderer implements FrozenDocumentRenderer {
 

@@ -9,8 +9,8 @@ import org.hito.results.start.StartingPoints;
 import org.springframework.stereotype.Component;
 
 /**
- * Freezes the baseline of each result that a project promises. The value in the proposal is used unless the initiative has a
- * better measurement.
+ * Stores the baseline (starting value) of each result that a project promises. The value in the proposal is used unless the
+ * initiative has a better measurement.
  */
 @Component
 public class PromisedBaselines {

@@ -10,7 +10,7 @@ import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAccess;
 import org.springframework.stereotype.Component;
 
-/** Reads a project sheet as it was submitted to a council or to advisers. */
+/** Loads a project sheet: the frozen description of a project, as it was submitted to a council or to advisers. */
 @Component
 public class ReadSheet {
 

@@ -9,7 +9,10 @@ import org.hito.project.register.ProjectSheet;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** A project sheet that is about to be submitted to a body: its content, hash and future URL. */
+/**
+ * A project sheet (the frozen description of a project) that is about to be submitted to a council: its content, hash and
+ * future URL.
+ */
 public record SheetDraft(Project project, int number, String content, String sha256) {
 
     public static SheetDraft of(Project project, int number, JsonNode content) {

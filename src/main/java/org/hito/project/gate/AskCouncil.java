@@ -23,7 +23,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Submits a macro project to the promoter council: freezes its project sheet and asks the council to release its money. */
+/**
+ * Submits a large ("macro") project to the promoter council: freezes the project's description and asks the council to
+ * release its money.
+ */
 @Component
 class AskCouncil {
 

@@ -18,9 +18,10 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Routes a project to the decider of its gate. At G2 the promoter council decides on macro projects, on projects that it
- * rejected, and on projects whose money was frozen by one of its conditions. The director decides on all others, after
- * consulting the advisory council if the initiative has one with members.
+ * Sends a project to the person or council that decides at its gate (the review that ends a stage). At the funding gate G2,
+ * the promoter council decides on large ("macro") projects, on projects that it rejected, and on projects whose money was
+ * frozen by one of its conditions. The director decides on all others, after consulting the advisory council if the
+ * initiative has one with members.
  */
 @Component
 public class AskDecider {

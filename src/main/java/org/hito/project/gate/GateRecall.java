@@ -10,7 +10,10 @@ import org.hito.project.register.ProjectSheets;
 import org.hito.project.register.Projects;
 import org.springframework.stereotype.Component;
 
-/** Reopens the formulation of a project that was recalled from the council. A return would send it back to the previous gate. */
+/**
+ * Handles a project that its submitter takes back from the council before the vote ends. It reopens the project's planning
+ * form, whereas a return by the council would send the project back to the previous gate.
+ */
 @Component
 class GateRecall implements Recallable {
 

@@ -16,7 +16,7 @@ import org.hito.project.register.Project;
 import org.hito.project.register.ProjectStatus;
 import org.springframework.stereotype.Component;
 
-/** Says whether the current user may reopen a project now. */
+/** Says whether the current user may now reopen a project that was cancelled at a gate. */
 @Component
 class ReopeningRule {
 

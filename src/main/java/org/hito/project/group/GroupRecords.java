@@ -17,7 +17,7 @@ import org.hito.register.RowCorrections;
 import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;
 
-/** Declares working groups. */
+/** Declares the record type for working groups. */
 @Component
 class GroupRecords implements RecordDeclaration {
 

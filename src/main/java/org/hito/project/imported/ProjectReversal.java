@@ -23,7 +23,10 @@ import org.hito.register.RowRemoval;
 import org.hito.workflow.engine.Processes;
 import org.springframework.stereotype.Component;
 
-/** Deletes the projects of an annulled import, unless somebody has worked on them. The audit log and as-of views keep them. */
+/**
+ * Deletes the projects of an annulled import, unless they have been worked on. They remain in the audit log and in as-of
+ * views.
+ */
 @Component
 class ProjectReversal implements ImportReversal {
 

@@ -4,7 +4,7 @@ import org.hito.audit.record.LiveTable;
 import org.hito.project.register.ProjectAccess;
 import org.hito.project.register.ProjectList;
 
-/** The live table of projects. */
+/** Defines the flat table of projects that Excel and Power BI read from {@code /api/tables}. */
 final class ProjectLiveTables {
 
     private static final String BUDGET_CURRENCY = "'" + ProjectFunding.CURRENCY + "'";

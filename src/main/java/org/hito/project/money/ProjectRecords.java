@@ -38,7 +38,7 @@ import org.hito.project.register.ProjectAuditWriter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Declares projects with their gate decisions, budgets and spending. */
+/** Declares the record types for projects and their gate decisions, budgets and spending. */
 @Component
 class ProjectRecords implements RecordDeclaration {
 

@@ -5,7 +5,11 @@ import java.time.LocalDate;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** @param purpose null unless the source is a project */
+/**
+ * The form data of an expense, including the contribution or project that pays for it.
+ *
+ * @param purpose null unless the source is a project
+ */
 record RecordInitiativeExpenseForm(
         String source,
         BigDecimal amount,

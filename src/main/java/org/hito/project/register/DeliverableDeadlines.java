@@ -7,7 +7,10 @@ import org.hito.workflow.deadline.DeadlineSource;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Component;
 
-/** Open deliverables of projects in execution, for the initiative's team and the project's working group. */
+/**
+ * Supplies the due dates of the open deliverables of projects in execution. They are shown to the initiative's team and the
+ * project's working group.
+ */
 @Component
 class DeliverableDeadlines implements DeadlineSource {
 

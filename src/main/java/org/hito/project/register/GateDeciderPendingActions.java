@@ -8,7 +8,10 @@ import org.hito.workflow.task.PendingAction;
 import org.hito.workflow.task.PendingActions;
 import org.springframework.stereotype.Component;
 
-/** Warns administrators on their start page that the configured gate decider cannot decide. */
+/**
+ * Warns administrators on their start page if the person configured to decide project gates in place of the director cannot
+ * do so.
+ */
 @Component
 class GateDeciderPendingActions implements PendingActions {
 

@@ -7,7 +7,7 @@ import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.springframework.stereotype.Component;
 
-/** Answers the project look-ups of modules that do not depend on this one. */
+/** Implements {@link InitiativeProjects}, so that other modules can look up projects without depending on the project module. */
 @Component
 class InitiativeProjectsAdapter implements InitiativeProjects {
 

@@ -7,7 +7,10 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
-/** The community setting for the budget, in Colombian pesos, at or above which the promoter council decides on a project. */
+/**
+ * The setting for the budget, in Colombian pesos, at or above which a project counts as a "macro" project and the promoter
+ * council decides on it.
+ */
 @Component
 @Order(60)
 class MacroAmount extends NumberSetting {

@@ -7,7 +7,10 @@ import org.hito.organisation.correction.OrganisationUses;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** An organisation that a submitted project sheet names cannot be annulled. */
+/**
+ * Finds the projects whose descriptions, as submitted to a council, name an organisation. Such an organisation cannot be
+ * annulled.
+ */
 @Component
 class OrganisationsInSheets implements OrganisationUses {
 

@@ -20,7 +20,10 @@ import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Stores the project sheets submitted to councils and advisers. The table is append-only. */
+/**
+ * Stores project sheets: the frozen descriptions of projects that were submitted to councils and advisers. The table is
+ * append-only.
+ */
 @Component
 public class ProjectSheets implements FrozenDocuments, FrozenFiles {
 

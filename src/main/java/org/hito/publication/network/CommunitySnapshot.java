@@ -7,7 +7,7 @@ import org.hito.publication.open.PublicCommunity;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stored part of another community's public data.
+ * The stored copy of part of the public data that was fetched from another community's server.
  *
  * @param on the date of its metrics; null if it has published nothing
  */

@@ -5,7 +5,7 @@ import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.springframework.stereotype.Component;
 
-/** The subject of commands on another community. It is looked up only after the permission check. */
+/** The id of another community, as the target of a command. The community itself is loaded only after the permission check. */
 record NeighbourId(UUID id) {
 
     @Component

@@ -5,7 +5,7 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.springframework.stereotype.Component;
 
-/** Declares the other communities whose public pages are linked. */
+/** Declares the record type for the other communities (regional installations of Hito) whose public pages are linked. */
 @Component
 class NeighbourRecords implements RecordDeclaration {
 

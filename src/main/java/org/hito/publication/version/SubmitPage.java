@@ -13,7 +13,10 @@ import org.hito.platform.StateConflict;
 import org.hito.workflow.engine.Processes;
 import org.springframework.core.annotation.Order;
 
-/** The director submits a prepared version for approval by someone else. It cannot be changed afterwards. */
+/**
+ * Submits a prepared version of an initiative's public page for approval. The director submits it, another person approves
+ * it, and it cannot be changed afterwards.
+ */
 @Order(1)
 @CommandRoute(
         name = "submit-publication",

@@ -16,7 +16,7 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.springframework.stereotype.Component;
 
-/** Declares the versions of an initiative's public page. */
+/** Declares the record type for the versions of an initiative's public page. */
 @Component
 class VersionRecords implements RecordDeclaration {
 

@@ -26,9 +26,9 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Withdraws a published or submitted version at once. The director, the approver and administrators may do this. The
- * page is also withdrawn when its initiative ends, except that an initiative which operated and closed in order keeps
- * its last page, marked as ended.
+ * Withdraws a published or submitted version of an initiative's public page at once. The director, the approver and
+ * administrators may do this. The page is also withdrawn when its initiative ends, except that an initiative which operated
+ * and was closed regularly keeps its last page, marked as ended.
  */
 @Order(2)
 @CommandRoute(

@@ -22,7 +22,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** The tasks of a request belong to its initiative, are named after it, and link to its page. */
+/** Links the user tasks of a {@link Request} (a run of a chamber-defined process) to the request's initiative, name and page. */
 @Component
 class RequestTasks implements TaskScopes, TaskSubjects, TaskAside {
 

@@ -14,7 +14,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Reads requests and their types. */
+/** The REST endpoints that read requests (runs of chamber-defined processes) and the kinds of request that can be started. */
 @RestController
 class RequestApi {
 

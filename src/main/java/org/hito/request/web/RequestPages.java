@@ -20,7 +20,10 @@ import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 
-/** The requests of an initiative, the page of one request, and what the council received. */
+/**
+ * The pages for requests (runs of chamber-defined processes): an initiative's list, a single request, and the document
+ * submitted to the council.
+ */
 @Controller
 class RequestPages {
 

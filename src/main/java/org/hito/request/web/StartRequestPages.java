@@ -30,7 +30,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.context.request.NativeWebRequest;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** The start form of a request. */
+/** The page with the form that starts a request, which is a run of a chamber-defined process. */
 @Controller
 @RequestMapping(StartRequest.PAGE)
 class StartRequestPages {

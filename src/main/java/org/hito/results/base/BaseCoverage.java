@@ -10,7 +10,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /**
- * Compares today's participating firms with the newest extract of several initiatives, in one query. The caller checks who may see them.
+ * Calculates what share of a cluster's firms, according to the newest mercantile register extract, take part in its
+ * initiative today. One query covers several initiatives; the caller checks who may see them.
  */
 @Component
 public class BaseCoverage {

@@ -5,7 +5,10 @@ import java.math.RoundingMode;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The numbers of an extract that can become measurements. */
+/**
+ * The numbers from a mercantile register extract, such as new or closed firms, that can be recorded as measurements of an
+ * indicator.
+ */
 enum BaseMetric {
     FIRMS,
     PARTICIPATING,

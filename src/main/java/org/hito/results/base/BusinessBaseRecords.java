@@ -7,7 +7,10 @@ import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
 import org.springframework.stereotype.Component;
 
-/** Declares a cluster's codes and its extracts. Their entries hold totals only, so all readers of the initiative see them. */
+/**
+ * Declares the record types for a cluster's industry codes and its mercantile register extracts. Their audit entries hold
+ * totals only, so all readers of the initiative see them.
+ */
 @Component
 class BusinessBaseRecords implements RecordDeclaration {
 

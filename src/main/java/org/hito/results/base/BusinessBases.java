@@ -26,7 +26,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Reads the business base of an initiative for the current user. */
+/** Loads an initiative's business base (all firms of its cluster, counted from the mercantile register) for the current user. */
 @Component
 public class BusinessBases implements SubjectLoader<RegisterExtract> {
 

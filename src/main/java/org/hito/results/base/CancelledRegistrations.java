@@ -12,7 +12,10 @@ import org.springframework.context.MessageSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Warns the team and auditors, on a participant's page, that an initiative's newest extract shows it as cancelled. */
+/**
+ * Warns the team and auditors, on a firm's page, that an initiative's newest mercantile register extract lists the firm's
+ * registration as cancelled.
+ */
 @Component
 class CancelledRegistrations implements OrganisationProfileSource {
 

@@ -10,7 +10,10 @@ import java.util.stream.Stream;
 import org.hito.platform.BadInput;
 import org.hito.platform.NameNormaliser;
 
-/** Matches the chambers that a cluster names with those in an extract, which has short names such as "ABURRA SUR". */
+/**
+ * Matches the chambers of commerce selected for a cluster with those in a mercantile register extract, which uses short
+ * names such as "ABURRA SUR".
+ */
 final class ChamberFilter {
 
     private static final int MAX_NAMES = 100;

@@ -9,7 +9,7 @@ import org.hito.form.activity.ActivityCodes;
 import org.hito.platform.NameNormaliser;
 
 /**
- * Which rows of the register belong to a cluster.
+ * The industry codes and chambers that select a cluster's firms from the mercantile register.
  *
  * @param codes divisions, groups or classes of CIIU Rev. 4 A.C., separated by commas
  * @param chambers words of the chambers' names, separated by commas; empty for all

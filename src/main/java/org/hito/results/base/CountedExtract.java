@@ -3,7 +3,7 @@ package org.hito.results.base;
 import java.time.LocalDate;
 import org.jspecify.annotations.Nullable;
 
-/** The result of reading an extract, ready to be stored. */
+/** The firm counts from an uploaded mercantile register extract, with its date and source, ready to be stored. */
 record CountedExtract(
         ClusterScope scope,
         LocalDate asOf,

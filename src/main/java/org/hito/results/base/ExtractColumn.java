@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import org.hito.form.activity.ActivityCodes;
 import org.hito.platform.TaxIdColumn;
 
-/** The columns of an extract that the count reads. */
+/** The columns of a mercantile register extract that are needed to count a cluster's firms. */
 enum ExtractColumn {
     NIT,
     /** The number of an identity document. The open data has some tax ids only here. */

@@ -13,7 +13,10 @@ import org.hito.spreadsheet.mapping.Question;
 import org.hito.spreadsheet.mapping.Remark;
 import org.jspecify.annotations.Nullable;
 
-/** Chooses the extract's column for each field, and asks the user if several candidates have different values. */
+/**
+ * Chooses which column of an uploaded mercantile register extract holds each field, and asks the user if several candidates
+ * have different values.
+ */
 final class ExtractColumns {
 
     static final String KEY = "columnFor.";

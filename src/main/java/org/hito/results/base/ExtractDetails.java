@@ -4,7 +4,7 @@ import java.time.LocalDate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the user states about an extract.
+ * The details that the user enters when uploading a mercantile register extract.
  *
  * @param asOf the date of the data; today by default
  * @param source the file's name if it is blank

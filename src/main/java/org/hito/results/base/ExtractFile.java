@@ -12,8 +12,9 @@ import org.hito.spreadsheet.file.RowHandler;
 import org.hito.spreadsheet.table.Sheet;
 
 /**
- * The columns of an uploaded extract that the count could need. They are copied to disk, because their meaning is known
- * only after the last row, or after the user has answered a question. Names and addresses are not copied.
+ * A temporary copy on disk of those columns of an uploaded mercantile register extract that may be needed to count firms.
+ * Their meaning is known only after the last row, or after the user has answered a question. Names and addresses are not
+ * copied.
  */
 final class ExtractFile implements RowHandler, AutoCloseable {
 

@@ -14,7 +14,7 @@ import org.hito.spreadsheet.mapping.Vocabulary;
 import org.hito.spreadsheet.table.Sheet;
 import org.springframework.context.MessageSource;
 
-/** Finds the columns that could hold each field in a heading row. */
+/** Finds the candidate columns for each field in the heading row of a mercantile register extract. */
 final class ExtractHeadings {
 
     private static final int MAX_CANDIDATES = 8;

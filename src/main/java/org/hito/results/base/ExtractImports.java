@@ -15,8 +15,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;
 
 /**
- * Stores each extract as an import, which has the extract's id. Annulling the import withdraws the extract, and annuls
- * the measurements that were recorded from it.
+ * Records each uploaded mercantile register extract as an import with the same id. Annulling the import withdraws the
+ * extract, and annuls the measurements that were recorded from it.
  */
 @Component
 class ExtractImports implements ImportReversal {

@@ -17,7 +17,10 @@ import org.hito.spreadsheet.mapping.Question;
 import org.hito.spreadsheet.mapping.Remark;
 import org.jspecify.annotations.Nullable;
 
-/** Interprets an extract with the answers given so far. An open question falls back on its assumption. */
+/**
+ * Interprets the columns and statuses of an uploaded mercantile register extract, using the user's answers to questions
+ * about it. An unanswered question gets its default.
+ */
 final class ExtractReading {
 
     private static final String CHECK_DIGIT = "checkDigit";

@@ -15,7 +15,10 @@ import org.hito.spreadsheet.mapping.Question;
 import org.hito.spreadsheet.mapping.Remark;
 import org.jspecify.annotations.Nullable;
 
-/** The meaning of each status in an extract. The user says what the unknown ones mean. */
+/**
+ * Maps the registration statuses in a mercantile register extract to their meaning, such as active. The user is asked about
+ * unknown ones.
+ */
 final class ExtractStatuses {
 
     static final String KEY = "status.";

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Stores extracts and compares them. Their tax ids stay in the database. */
+/** SQL access to mercantile register extracts. They are compared in SQL, so their tax ids stay in the database. */
 @Component
 class ExtractTable {
 

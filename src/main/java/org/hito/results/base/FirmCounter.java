@@ -18,7 +18,10 @@ import org.hito.platform.TaxId;
 import org.hito.platform.TooLarge;
 import org.jspecify.annotations.Nullable;
 
-/** Counts a tax id once if one of its rows is active, has a code of the cluster and belongs to one of its chambers. */
+/**
+ * Counts a cluster's firms in a mercantile register extract. A tax id counts once if one of its rows is active, has an
+ * industry code of the cluster and belongs to one of its chambers.
+ */
 final class FirmCounter implements Consumer<RegisterRow> {
 
     private static final int MAX_MATCHES = 1_000_000;

@@ -24,7 +24,10 @@ import org.springframework.core.io.Resource;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Counts an extract of the mercantile register. The file is read before the transaction begins, and is not stored. */
+/**
+ * Imports an extract of the mercantile register and counts the cluster's firms in it. The file is read before the
+ * transaction begins, and is not stored.
+ */
 @Component
 public class LoadExtract {
 

@@ -26,7 +26,10 @@ import org.springframework.http.HttpStatus;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Records a number of an extract as a measurement of a cluster indicator, with the extract's source and date. */
+/**
+ * Records a number from a mercantile register extract, such as the count of firms, as a measurement of a cluster indicator,
+ * with the extract's source and date.
+ */
 @CommandRoute(
         name = "measure-business-base",
         summary = "Record a number of an extract as a cluster measurement",

@@ -20,9 +20,9 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /**
- * Holds an uploaded extract while the user answers questions about it on the page, so that a large file is sent only once.
- * The REST API makes assumptions instead of asking. Each user can have one pending extract, on the instance that received
- * it.
+ * Holds an uploaded mercantile register extract while the user answers questions about it on the page, so that a large file
+ * is sent only once. The REST API makes assumptions instead of asking. Each user can have one pending extract, on the
+ * instance that received it.
  */
 @Component
 public class PendingExtracts implements DisposableBean {

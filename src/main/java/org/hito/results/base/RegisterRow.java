@@ -3,9 +3,9 @@ package org.hito.results.base;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One registration in an extract. Values that are missing or invalid are null.
+ * One firm's registration in a mercantile register extract. Values that are missing or invalid are null.
  *
- * @param nit without its check digit
+ * @param nit the tax id, without its check digit
  * @param code the four digits of the main activity
  * @param renewed the last year of renewal
  */

@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.hito.platform.NameNormaliser;
 
-/** What the status of a registration means for the count. */
+/** The meaning of a firm's status in the mercantile register, which decides whether the firm is counted. */
 enum RegistrationStatus {
     ACTIVE,
     CANCELLED,

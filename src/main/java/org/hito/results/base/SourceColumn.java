@@ -6,7 +6,10 @@ import org.hito.platform.TaxIdColumn;
 import org.hito.spreadsheet.table.Sheet;
 import org.jspecify.annotations.Nullable;
 
-/** A column that could hold a field, with a summary of its cells. The summary has a fixed maximum size. */
+/**
+ * A column of an uploaded mercantile register extract that might hold a field such as the tax id, with a summary of its
+ * cells. The summary has a fixed maximum size.
+ */
 final class SourceColumn {
 
     private static final int MAX_TEXT = 120;

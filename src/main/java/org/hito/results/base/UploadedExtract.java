@@ -4,7 +4,10 @@ import java.time.LocalDate;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** An extract that has been read but not counted yet. The caller must close it. */
+/**
+ * An uploaded mercantile register extract that has been parsed, but whose firms are not counted yet. The caller must close
+ * it.
+ */
 record UploadedExtract(
         UUID id,
         UUID initiative,

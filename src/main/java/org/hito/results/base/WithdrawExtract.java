@@ -6,7 +6,7 @@ import org.hito.command.Irreversible;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Permission;
 
-/** Withdraws an extract that was loaded by mistake. */
+/** Withdraws a mercantile register extract that was uploaded by mistake. */
 @CommandRoute(
         name = "withdraw-extract",
         summary = "Withdraw an extract of the mercantile register",

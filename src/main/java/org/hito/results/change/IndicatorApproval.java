@@ -19,7 +19,10 @@ import org.hito.results.measurement.Measurements;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Once an indicator has a frozen baseline and a measurement, the council decides on whatever changes how its results so far are judged. */
+/**
+ * Submits corrections and annulments of an indicator to the council if they would change how its results so far are judged.
+ * This applies once it has a frozen baseline and a measurement.
+ */
 @Component
 class IndicatorApproval implements Approval {
 

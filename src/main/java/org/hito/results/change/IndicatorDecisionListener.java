@@ -88,7 +88,7 @@ class IndicatorDecisionListener implements Recallable {
                 : approved ? IndicatorChanges.ADOPTED : IndicatorChanges.REFUSED;
         auditLog.record(IndicatorChanges.entry(event, initiative, item, change));
         if (approved && !prevented) {
-            // The change is logged under the person who asked for it, and not under whoever cast the last ballot.
+            // The change is logged under the person who requested it, not the one who cast the last ballot.
             currentUser.as(ActingUser.person(change.askedBy()), () -> {
                 apply(indicator, change);
                 return true;

@@ -29,7 +29,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Corrects and annuls indicators. {@link IndicatorApproval} says which changes go to the council. */
+/** Configures how indicators are corrected and annulled. {@link IndicatorApproval} says which changes go to the council. */
 @Component
 class IndicatorRegister {
 

@@ -15,7 +15,10 @@ import org.hito.spreadsheet.table.Sheet;
 import org.hito.spreadsheet.value.DateColumn;
 import org.hito.spreadsheet.value.PeriodParts;
 
-/** Finds the columns that would date the values differently than the proposed ones do. */
+/**
+ * Finds other date columns in an uploaded sheet of measurements that disagree with the proposed ones, so that the user can
+ * choose between them.
+ */
 final class AlternativeDateColumns {
 
     private static final int SAMPLE = 2_000;

@@ -10,7 +10,7 @@ import org.hito.results.measurement.RecordMeasurementForm;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value of a file with what importing it would do.
+ * One measurement from an uploaded file after validation, with the effect that importing it would have.
  *
  * @param firm null for a value of the whole initiative or cluster
  * @param form null if the value could not be read

@@ -34,7 +34,7 @@ import org.hito.spreadsheet.value.NumberColumn;
 import org.hito.spreadsheet.value.PeriodParts;
 import org.jspecify.annotations.Nullable;
 
-/** Proposes the field of each column from its heading and, where that says nothing, from its cells. */
+/** Guesses what each column of an uploaded sheet of measurements holds, from its heading or else from its cells. */
 final class ColumnProposal {
     private static final int SAMPLE = 200;
     private static final int MAX_RIVALS = 10;

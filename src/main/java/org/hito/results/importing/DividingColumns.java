@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Set;
 import org.hito.spreadsheet.table.Sheet;
 
-/** Finds text columns, such as a country, without which many rows would be the same indicator on the same date. */
+/**
+ * Finds the text columns, such as a country, that split an uploaded sheet of measurements into groups. Without them, many
+ * rows would have the same indicator and date.
+ */
 final class DividingColumns {
 
     private static final int MAX_COLUMNS = 3;

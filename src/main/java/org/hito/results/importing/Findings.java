@@ -10,7 +10,10 @@ import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.Remark;
 import org.hito.spreadsheet.mapping.RowRanges;
 
-/** Collects the rows that each warning applies to, so that it is reported once with a count. */
+/**
+ * Collects the warnings of a measurement import with the rows that each applies to, so that each is reported once with a
+ * count.
+ */
 final class Findings {
 
     /** The names are the codes of the warnings in the API. */

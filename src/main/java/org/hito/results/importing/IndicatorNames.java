@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.hito.platform.NameNormaliser;
 import org.hito.results.indicator.Indicator;
 
-/** Finds the indicators of an initiative by what a file or a caller calls them. */
+/** Looks up an initiative's indicators by the names used in an uploaded file or an API call. */
 final class IndicatorNames {
     private final List<Indicator> all;
     private final Map<String, List<Indicator>> exact = new HashMap<>();

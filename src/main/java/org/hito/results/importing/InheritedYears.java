@@ -12,7 +12,10 @@ import org.hito.form.typed.DateRange;
 import org.hito.spreadsheet.table.Cell;
 import org.hito.spreadsheet.value.Reading;
 
-/** Detects periods that run past the year they inherit, such as Nov, Dec and Jan after a single 2024. */
+/**
+ * Detects imported periods whose year may be wrong because it was copied from an earlier cell, such as the Jan in "2024:
+ * Nov, Dec, Jan".
+ */
 final class InheritedYears {
     private static final int HALF_YEAR = 6;
 

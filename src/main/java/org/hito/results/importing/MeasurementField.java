@@ -3,7 +3,10 @@ package org.hito.results.importing;
 import java.util.List;
 import org.hito.spreadsheet.mapping.ImportField;
 
-/** What a column can hold, apart from the values of one particular indicator. */
+/**
+ * The fields to which a column of an uploaded sheet of measurements can be mapped, apart from the values of one particular
+ * indicator.
+ */
 enum MeasurementField {
     INDICATOR,
     /** A date or a period, or a part of one such as the year. */

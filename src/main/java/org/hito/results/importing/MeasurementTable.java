@@ -24,7 +24,10 @@ import org.hito.spreadsheet.value.DateColumn;
 import org.hito.spreadsheet.value.Reading;
 import org.jspecify.annotations.Nullable;
 
-/** The values of a mapped sheet, with the questions and warnings about them. It uses no database. */
+/**
+ * The measurements parsed from an uploaded sheet whose columns have been mapped, with the questions and warnings about them.
+ * It uses no database.
+ */
 public final class MeasurementTable {
     private final MappedSheet mapped;
     private final Findings findings = new Findings();

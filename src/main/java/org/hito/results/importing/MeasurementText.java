@@ -21,8 +21,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 
 /**
- * Writes values as text that has only one reading: one line for each value, ISO dates and no thousands separators. Recording the
- * text therefore gives what was previewed, without the file and without the answers about it.
+ * Converts uploaded measurements to unambiguous tab-separated text: one line for each value, ISO dates and no thousands
+ * separators. Importing that text stores exactly what was previewed, without the original file or the user's answers about
+ * it.
  */
 public final class MeasurementText {
     /** Keeps a cell invalid that might be readable in the new text, such as one that contradicted its column. */

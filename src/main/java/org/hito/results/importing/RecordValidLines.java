@@ -24,7 +24,7 @@ import org.hito.spreadsheet.table.Sheet;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 
-/** Records the valid lines of a text, and returns the others so that they can be corrected. */
+/** Records the measurements in the valid lines of a text, and returns the other lines so that they can be corrected. */
 @CommandRoute(
         name = RecordLines.NAME,
         summary = "Record the valid lines of measurements and return the others",

@@ -8,7 +8,7 @@ import org.hito.spreadsheet.value.Reading;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value as the file gives it, before it is compared with stored data.
+ * One measurement as parsed from an uploaded sheet, before it is compared with stored data.
  *
  * @param indicator null if the file names none, an unknown one or several
  */

@@ -11,7 +11,8 @@ import org.hito.spreadsheet.mapping.Answers;
 import org.springframework.stereotype.Component;
 
 /**
- * The subject of the commands that record text: the initiative, and the query parameters that say how to read the text.
+ * The target of the commands that import measurements from text: the initiative, and the query parameters that say how to
+ * parse the text.
  *
  * @param fileName of the upload from which a page made the text; otherwise empty
  */

@@ -3,7 +3,10 @@ package org.hito.results.measurement;
 import org.hito.workflow.deadline.DeadlineSource;
 import org.springframework.stereotype.Component;
 
-/** The next measurement of each indicator. Once it is late, a task replaces it for those who record it. */
+/**
+ * Supplies the due date of each indicator's next measurement to the calendar and the task list. Once it is overdue, the
+ * people who record it see a task instead.
+ */
 @Component
 class MeasurementDeadlines implements DeadlineSource {
 

@@ -2,7 +2,10 @@ package org.hito.results.measurement;
 
 import org.hito.audit.record.LiveTable;
 
-/** The live table of the {@link Measurements measurements that count}. Values of single firms are never exported. */
+/**
+ * Defines the flat table of {@link Measurements valid measurements} that Excel and Power BI read. Values of single firms are
+ * never exported.
+ */
 final class MeasurementLiveTable {
 
     private MeasurementLiveTable() {}

@@ -24,7 +24,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Corrects and annuls measurements. */
+/** Configures how measurements are corrected and annulled. */
 @Component
 class MeasurementRegister {
 

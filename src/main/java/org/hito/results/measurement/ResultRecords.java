@@ -26,7 +26,7 @@ import org.hito.results.indicator.Indicators;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Declares indicators with their baselines, targets and measurements. */
+/** Declares the record types for indicators and their baselines, targets and measurements. */
 @Component
 class ResultRecords implements RecordDeclaration {
 

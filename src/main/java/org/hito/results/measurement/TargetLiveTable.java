@@ -2,7 +2,10 @@ package org.hito.results.measurement;
 
 import org.hito.audit.record.LiveTable;
 
-/** The live table of the targets of indicators. It leaves out targets that a change of baseline replaced. */
+/**
+ * Defines the flat table of indicator targets that Excel and Power BI read. It leaves out targets that a change of baseline
+ * replaced.
+ */
 final class TargetLiveTable {
 
     private TargetLiveTable() {}

@@ -13,7 +13,7 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.results.indicator.Target;
 import org.springframework.stereotype.Component;
 
-/** Declares the live table of indicators with today's readings. */
+/** Defines the flat table of indicators, with their current status, that Excel and Power BI read. */
 @Component
 class IndicatorLiveTable implements RecordDeclaration {
 

@@ -1,6 +1,6 @@
 package org.hito.spreadsheet.file;
 
-/** Counts the cells and characters in all files of one upload against their shared limits. */
+/** Counts the cells and characters in all spreadsheet files of one upload, to enforce size limits on their total. */
 public final class CellBudget {
 
     long cells;

@@ -20,9 +20,9 @@ import org.hito.platform.BadInput;
 import org.hito.platform.file.TextEncoding;
 
 /**
- * A text file with its encoding, which is decided for the whole file. UTF-8 and UTF-16 are evident. Of the encodings of
- * Windows, DOS and old Macs, the one that makes the most words is used. If none does, the file is rejected, because a
- * wrong name is worse than none.
+ * Detects the character encoding of a whole CSV file and decodes it. UTF-8 and UTF-16 are recognised directly. Of the
+ * Windows, DOS and old Mac encodings, the one that yields the most plausible words is used. If none fits, the file is
+ * rejected rather than imported with garbled names.
  */
 final class CsvText {
 

@@ -8,7 +8,7 @@ import org.hito.spreadsheet.table.Cell;
 import org.hito.spreadsheet.table.Sheet;
 import org.jspecify.annotations.Nullable;
 
-/** Joins the cells of one row, and passes it on when the next begins. */
+/** Collects the cells that a spreadsheet parser emits into rows, and passes each finished row to a {@link RowHandler}. */
 final class RowCollector {
 
     private final RowHandler handler;

@@ -4,7 +4,7 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** Stops a markup parser before it buffers a huge text, comment or attribute. */
+/** An input stream that stops an XML or HTML parser before it buffers a huge text, comment or attribute. */
 final class TokenLimit extends FilterInputStream {
 
     private static final int MAX_BYTES = 2 << 20;

@@ -8,7 +8,10 @@ import java.util.Optional;
 import org.hito.spreadsheet.table.Block;
 import org.hito.spreadsheet.table.Sheet;
 
-/** Asks which of several stacked tables to read. Without an answer, all that have the first one's headings are read. */
+/**
+ * Asks the user which table to import if a sheet has several, one below the other. Without an answer, all that have the
+ * first one's headings are read.
+ */
 final class BlockChoice {
 
     private static final String ALL = "ALL";

@@ -3,7 +3,8 @@ package org.hito.spreadsheet.mapping;
 import java.util.List;
 
 /**
- * Columns that could each hold a field. Pages ask which one does. The API uses the proposed one, and warns.
+ * Several columns of an uploaded sheet that could each hold the same import field. Pages ask the user to choose; the API
+ * uses the proposed one and warns.
  *
  * @param candidates each is one column, or several that hold the field together, such as year and month
  */

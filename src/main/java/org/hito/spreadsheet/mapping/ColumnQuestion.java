@@ -10,7 +10,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.hito.spreadsheet.table.Sheet;
 
-/** Asks about a {@link ColumnChoice}, and applies the answer to the fields of the columns. */
+/**
+ * Builds the question that asks the user which of several spreadsheet columns holds a field ({@link ColumnChoice}), and
+ * applies the answer to the column mapping.
+ */
 final class ColumnQuestion {
 
     static final String KEY = "columnFor.";

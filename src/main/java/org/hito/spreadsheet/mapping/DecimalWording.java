@@ -4,7 +4,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.hito.form.typed.DecimalSign;
 
-/** Describes a reading of {@code 6.164} by its size, "about six thousand" or "about six", which needs no technical term. */
+/**
+ * Builds the answer labels for an ambiguous number such as {@code 6.164}: "about six thousand" or "about six". The user can
+ * then choose the decimal separator without knowing that term.
+ */
 final class DecimalWording {
 
     private static final Pattern NUMBER = Pattern.compile("(\\d{1,3})([.,])(\\d)");

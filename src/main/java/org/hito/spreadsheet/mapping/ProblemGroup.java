@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * One error message with all the rows that have it.
+ * One error message of a spreadsheet import, with all the rows in which it occurs.
  *
  * @param place the column, after its sheet if there are several; may be empty
  * @param message that of the first occurrence

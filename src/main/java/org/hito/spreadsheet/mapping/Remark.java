@@ -9,7 +9,10 @@ import org.hito.spreadsheet.table.Sheet;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 
-/** An {@link ImportWarning} before it is translated. */
+/**
+ * A warning about an imported spreadsheet, which becomes an {@link ImportWarning} once it is translated into the user's
+ * language.
+ */
 public record Remark(
         String code,
         Message text,

@@ -12,7 +12,10 @@ import org.hito.platform.NameNormaliser;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 
-/** Recognises headings and cell values. It ignores case, accents and punctuation. The first meaning added for a word wins. */
+/**
+ * A dictionary that maps the headings and cell texts of a spreadsheet to their meanings. It ignores case, accents and
+ * punctuation. The first meaning added for a word wins.
+ */
 public final class Vocabulary<T> {
 
     private static final List<Locale> LANGUAGES = List.of(Locale.forLanguageTag("es"), Locale.ENGLISH);

@@ -5,7 +5,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A currency that a number format, a heading or a unit names. A bare dollar sign names none, because it also stands for pesos. */
+/**
+ * A currency that a number format, a heading or a unit names. A bare dollar sign names none, because it is also used for
+ * pesos.
+ */
 public enum NamedCurrency {
     COP("\\b(cop|pesos?)\\b|col\\$"),
     USD("\\b(usd|d[oó]lar(es)?|dollars?)\\b|us ?\\$|u\\$s"),

@@ -20,7 +20,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** The steps that all importers share. Each checks the importer's permission, and parses files before it opens a transaction. */
+/**
+ * The steps that all spreadsheet imports share: reading the files, mapping their columns and storing the upload. Each step
+ * checks the importer's permission, and parses files before it opens a transaction.
+ */
 @Component
 public class Imports {
 

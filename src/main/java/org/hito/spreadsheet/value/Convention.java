@@ -13,7 +13,10 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** How a whole column is read (its decimal sign, date order or kind of period), and how that was decided. */
+/**
+ * The format in which a whole spreadsheet column is read (its decimal separator, date order or kind of period), and whether
+ * that was detected, chosen by the user or assumed.
+ */
 public final class Convention<C> {
 
     public enum Basis {

@@ -13,7 +13,10 @@ import org.hito.form.typed.TypedPeriod;
 import org.hito.spreadsheet.table.Cell;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the dates and periods of a column with one order of day and month, and one meaning of {@code 2025-2}. */
+/**
+ * Parses the dates and periods of a spreadsheet column. All its cells use the same order of day and month, and the same
+ * meaning of {@code 2025-2} (such as month or quarter).
+ */
 public final class DateColumn {
 
     private static final LocalDate START_OF_1904 = LocalDate.of(1904, 1, 1);

@@ -18,7 +18,10 @@ import org.hito.form.typed.TypedDay;
 import org.hito.form.typed.TypedPeriod;
 import org.jspecify.annotations.Nullable;
 
-/** Decides what the numbers count in a column of periods such as {@code 2025-2} or {@code 2025-II}. */
+/**
+ * Detects whether periods such as {@code 2025-2} or {@code 2025-II} in a spreadsheet column mean months, quarters,
+ * half-years or another unit.
+ */
 final class PeriodKinds {
 
     private static final List<PeriodKind> COMMON = List.of(PeriodKind.MONTH, PeriodKind.QUARTER, PeriodKind.SEMESTER);

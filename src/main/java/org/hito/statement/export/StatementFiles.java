@@ -27,7 +27,7 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Writes a statement as a PDF, a workbook or JSON. */
+/** Writes a funder's statement (the report on how its contributions were used) as a PDF, a workbook or JSON. */
 @Component
 public class StatementFiles {
 

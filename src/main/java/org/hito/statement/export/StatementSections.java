@@ -23,7 +23,10 @@ import org.hito.statement.funder.FunderStatement;
 import org.hito.statement.funder.FunderStatement.FundedProject;
 import org.hito.statement.funder.FunderStatement.Outcome;
 
-/** The tables of one statement, from pledges to results. Contributions are numbered, and their lines refer to that number. */
+/**
+ * Builds the tables of a funder's statement, from pledges to results. Contributions are numbered, and their lines refer to
+ * that number.
+ */
 final class StatementSections {
 
     private record Nested<P, C>(P parent, C child) {}

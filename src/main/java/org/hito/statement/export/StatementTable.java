@@ -3,7 +3,7 @@ package org.hito.statement.export;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One section of a statement. The page, the PDF and the workbook show the same sections. */
+/** One table of a funder's statement. The page, the PDF and the workbook show the same tables. */
 public record StatementTable(String title, String note, List<Column> columns, int size) {
 
     /** @param style a CSS class */

@@ -18,7 +18,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Labels and formats a statement in the reader's language. */
+/** Supplies the labels and formatted values of a funder's statement in the reader's language. */
 @Component
 class StatementText {
 

@@ -69,7 +69,7 @@ public class FunderStatements {
         return of(funders.get(Ids.of(organisation, NOT_FOUND)), scope, null);
     }
 
-    /** The funder, for somebody who is in a team or audits. */
+    /** Returns the funder. The user must be a team member or an auditor. */
     public Funder funder(String organisation) {
         Funder funder = funders.get(Ids.of(organisation, NOT_FOUND));
         if (!funders.listedForUser()) {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Finds the organisations that have a statement. */
+/** Finds the funding organisations for which there is a statement of how their contributions were used. */
 @Component
 public class Funders {
 

@@ -18,7 +18,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.util.LinkedMultiValueMap;
 import org.springframework.util.MultiValueMap;
 
-/** Reads the gate releases and the evidence files that a statement lists. */
+/** Loads data for a funder's statement: the money that was released to projects at their gates, and the evidence files. */
 @Component
 class StatementSources {
 

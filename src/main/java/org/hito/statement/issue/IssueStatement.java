@@ -22,7 +22,7 @@ import org.hito.statement.funder.FunderStatement.Funder;
 import org.hito.statement.funder.FunderStatements;
 import org.springframework.http.HttpStatus;
 
-/** Gives a statement a number and stores its files. Its period ends today at the latest. */
+/** Issues a funder's statement: gives it a number and stores its files. The period that it covers cannot end after today. */
 @CommandRoute(
         name = "issue-statement",
         summary = "Issue the statement of a funder, and keep its files",

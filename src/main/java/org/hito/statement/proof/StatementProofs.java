@@ -16,7 +16,10 @@ import org.hito.statement.funder.FunderStatement;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Bundles a statement with its evidence files and audit entries, in the format of all proofs. */
+/**
+ * Builds the proof of a funder's statement: a ZIP file with the statement, its evidence files and its audit entries, which
+ * can be verified offline.
+ */
 @Component
 public class StatementProofs {
 

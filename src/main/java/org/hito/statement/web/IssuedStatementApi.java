@@ -22,7 +22,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Lists issued statements and downloads their files. */
+/** The REST endpoints that list the statements issued to funders and download their files. */
 @RestController
 class IssuedStatementApi {
 

@@ -19,7 +19,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 
-/** A funder's statement as JSON and as files. */
+/** The REST endpoints that return a funder's statement (how its contributions were used) as JSON and as files. */
 @RestController
 class StatementApi {
 

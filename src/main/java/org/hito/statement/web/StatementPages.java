@@ -25,7 +25,7 @@ import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** The lists of funders, and the statement of one. */
+/** The pages that list funders and show each one's statement of how its contributions were used. */
 @Controller
 class StatementPages {
 

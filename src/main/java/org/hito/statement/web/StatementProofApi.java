@@ -15,7 +15,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Downloads the proof of a funder's statement. */
+/** The REST endpoint that downloads the proof of a funder's statement: a ZIP file that can be verified offline. */
 @RestController
 class StatementProofApi {
 

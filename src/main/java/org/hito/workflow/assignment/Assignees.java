@@ -15,7 +15,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** The roles, groups and people that a model can name. Callers check who may see them. */
+/** Lists the roles, groups and people to which a BPMN model can assign a task. Callers check who may see them. */
 @Component
 public class Assignees {
 

@@ -8,7 +8,7 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.springframework.stereotype.Component;
 
-/** Declares the chamber's groups. */
+/** Declares the record type for the user groups to which the chamber can assign tasks. */
 @Component
 class TaskGroupRecords implements RecordDeclaration {
 

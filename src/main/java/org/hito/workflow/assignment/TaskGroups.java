@@ -12,7 +12,7 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Reads and stores the groups. Every change is audited and published. */
+/** Loads and stores the user groups to which the chamber can assign tasks. Every change is audited and published as an event. */
 @Component
 public class TaskGroups {
 

@@ -26,7 +26,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Declares the answers that were submitted in tasks, and their corrections. */
+/** Declares the record types for the form answers submitted in tasks, and for their corrections. */
 @Component
 class AnswerRecords implements RecordDeclaration {
 

@@ -76,7 +76,7 @@ public class Deadlines {
         this.people = people;
     }
 
-    /** The kinds that can be somebody's pending work. */
+    /** The deadline kinds that can be a user's pending work. */
     public List<String> pendingKinds() {
         return owned().map(DeadlineSource::kind).sorted().toList();
     }

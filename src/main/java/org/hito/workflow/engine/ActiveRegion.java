@@ -20,8 +20,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.event.TransactionalEventListener;
 
 /**
- * Keeps the English texts and the problems of the active release in memory. Models, forms and tables need no such refresh,
- * because their caches are keyed by version.
+ * Caches the English texts and the validation problems of the chamber's active release of customised models. Models, forms
+ * and decision tables need no such refresh, because their caches are keyed by version.
  */
 @Component
 class ActiveRegion implements RegionProblems {

@@ -6,7 +6,7 @@ import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.repository.Resource;
 import org.hito.workflow.region.RegionModels;
 
-/** Reads a region's own files back from a deployment. */
+/** Reads the models and forms that the chamber has customised or added from a Camunda deployment. */
 final class DeployedRegion {
 
     private DeployedRegion() {}

@@ -14,7 +14,7 @@ import org.camunda.bpm.engine.repository.Deployment;
 import org.camunda.bpm.engine.repository.ResourceDefinition;
 import org.springframework.stereotype.Component;
 
-/** Models, forms and decision tables of any version, as they were deployed. */
+/** Loads the source file of any deployed version of a BPMN model, form or decision table. */
 @Component
 public class DeployedSources {
 

@@ -2,7 +2,7 @@ package org.hito.workflow.engine;
 
 import java.util.SortedMap;
 
-/** The chamber's own files with which an empty installation starts, unless {@code hito.models-dir} is set. */
+/** Supplies the customised models and forms that a new installation deploys first, unless {@code hito.models-dir} is set. */
 public interface InitialModels {
 
     /** Contents by name, such as {@code bpmn/requests/trip.bpmn}. */

@@ -15,7 +15,7 @@ import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
 import org.springframework.stereotype.Component;
 import org.springframework.util.StringUtils;
 
-/** Finds the places at which a model chooses between paths. */
+/** Lists the alternative paths at the decision points of a BPMN model. */
 @Component
 public class ModelBranches {
 

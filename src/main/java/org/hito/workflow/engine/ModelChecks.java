@@ -9,7 +9,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.util.ConcurrentLruCache;
 
-/** Checks a chamber's own files. A check can take a second, so recent results are cached by the hash of the files. */
+/**
+ * Validates the models, forms and decision tables that a chamber has customised. Validation can take a second, so recent
+ * results are cached by the hash of the files.
+ */
 @Component
 public class ModelChecks {
 

@@ -31,8 +31,9 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Deploys the shipped files and the chamber's own, at a start if they have changed and at each activation. They are always deployed
- * together, because forms and decisions are bound to the deployment of their process.
+ * Deploys Hito's standard models together with the chamber's customised ones: at startup if they have changed, and whenever
+ * a release is activated. They share one deployment, because forms and decision tables are bound to the deployment of their
+ * process.
  */
 @Component
 public class ModelDeployment implements SmartLifecycle {

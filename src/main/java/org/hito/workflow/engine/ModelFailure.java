@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.util.StringUtils;
 
-/** A process could not continue because of its model. The user's action was rolled back. */
+/** Thrown when a process cannot continue because of an error in its BPMN model. The user's action is rolled back. */
 public final class ModelFailure extends StateConflict {
 
     private static final int MAX_DETAIL = 300;

@@ -20,8 +20,9 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Steps that users could not complete because of a model. An incident is open while its step still waits under the same models, so it clears
- * without any bookkeeping when the step is completed, cancelled or migrated.
+ * Records and lists the steps that users could not complete because of an error in a BPMN model. An incident is open while
+ * its step still waits under the same model versions, so it clears by itself when the step is completed, cancelled or
+ * migrated.
  */
 @Component
 public class ModelIncidents {

@@ -1,4 +1,7 @@
 package org.hito.workflow.engine;
 
-/** Published at each start and activation, in its transaction. It does not imply that the files have changed. */
+/**
+ * The event published after the models are deployed, at each startup and each activation of a release, in the same
+ * transaction. It does not imply that the files have changed.
+ */
 public record ModelsDeployed() {}

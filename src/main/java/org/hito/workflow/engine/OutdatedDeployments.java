@@ -14,7 +14,7 @@ import org.hito.workflow.region.RegionFolder;
 import org.hito.workflow.region.RegionModels;
 import org.springframework.stereotype.Component;
 
-/** Finds the deployments whose work would run differently on the latest one. */
+/** Finds the older Camunda deployments whose models or forms differ from the latest in a way that affects running processes. */
 @Component
 public class OutdatedDeployments {
 

@@ -2,7 +2,7 @@ package org.hito.workflow.engine;
 
 import java.util.List;
 
-/** Problems in the active regional models that did not stop the start. */
+/** Supplies the problems in the chamber's active customised models that were not serious enough to prevent startup. */
 public interface RegionProblems {
 
     /** @param detail the element, what is wrong and how to fix it, in the reader's language */

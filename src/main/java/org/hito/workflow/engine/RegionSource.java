@@ -15,8 +15,8 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
 /**
- * Decides which of the chamber's own files a start deploys. The later change wins: the folder in {@code hito.models-dir} applies
- * only if it has changed since the last start. Otherwise the deployed files stay, so a restart never undoes an activation.
+ * Decides which customised models are deployed at startup: those in the folder {@code hito.models-dir} if it has changed
+ * since the last startup, or else those already deployed. A restart therefore never undoes the activation of a release.
  */
 @Component
 class RegionSource {

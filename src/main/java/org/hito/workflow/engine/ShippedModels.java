@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import org.springframework.core.io.Resource;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 
-/** The models, tables and forms that come with Hito. */
+/** Loads the standard BPMN models, decision tables and forms that come with Hito. */
 public final class ShippedModels {
 
     private static final List<String> ENDINGS = List.of(".bpmn", ".dmn", ".form");

@@ -13,7 +13,7 @@ import org.camunda.bpm.engine.impl.persistence.entity.ProcessDefinitionEntity;
 import org.hito.workflow.region.TaskAssignment;
 import org.springframework.stereotype.Component;
 
-/** The assignments of the user tasks in deployed models. */
+/** Looks up the form, assignees and due date that a deployed BPMN model gives each user task. */
 @Component
 public class TaskAssignments {
 

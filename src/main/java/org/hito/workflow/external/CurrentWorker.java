@@ -6,7 +6,10 @@ import org.hito.identity.Tokens;
 import org.hito.platform.NotAllowed;
 import org.springframework.stereotype.Component;
 
-/** The WORKER token of the current request. */
+/**
+ * Supplies and checks the API token of the external task worker that sent the current request. The token must have the scope
+ * WORKER.
+ */
 @Component
 class CurrentWorker {
 

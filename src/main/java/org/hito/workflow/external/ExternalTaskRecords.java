@@ -9,7 +9,7 @@ import org.hito.audit.record.RecordType;
 import org.hito.workflow.region.ExternalStep;
 import org.springframework.stereotype.Component;
 
-/** The audit entries of external tasks. Only the team may read what a worker reported. */
+/** Declares the audit events of external tasks. Only the initiative's team may read what a worker reported. */
 @Component
 class ExternalTaskRecords implements RecordDeclaration {
 

@@ -16,7 +16,10 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
 
-/** External tasks as administrators see them. An incident is derived from the task's state, so it clears without bookkeeping. */
+/**
+ * Lists the waiting and the stuck external tasks for administrators. Being stuck is derived from the task's state, so no
+ * incident has to be stored or cleared.
+ */
 @Component
 @EnableConfigurationProperties(ExternalTaskSettings.class)
 public class ExternalTasks {

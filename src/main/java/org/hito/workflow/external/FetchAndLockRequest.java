@@ -7,7 +7,11 @@ import java.util.stream.Stream;
 import org.hito.platform.BadInput;
 import org.jspecify.annotations.Nullable;
 
-/** @param usePriority has no effect, because a model cannot give a task a priority */
+/**
+ * The request body with which an external task worker fetches and locks tasks, in Camunda's format.
+ *
+ * @param usePriority has no effect, because a model cannot give a task a priority
+ */
 record FetchAndLockRequest(
         String workerId,
         Integer maxTasks,

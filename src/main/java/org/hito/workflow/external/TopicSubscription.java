@@ -5,7 +5,10 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A topic with Camunda's filters. Tasks have no tenant, and all their variables are local and simple. */
+/**
+ * A topic for which an external task worker requests tasks, with the filters of Camunda's REST API. Hito's tasks have no
+ * tenant, and all their variables are local and simple.
+ */
 record TopicSubscription(
         String topicName,
         Long lockDuration,

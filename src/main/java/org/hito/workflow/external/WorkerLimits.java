@@ -5,7 +5,7 @@ import org.hito.platform.BadInput;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 
-/** The limits of a worker's requests. Each check names the field and what it may hold. */
+/** Validates the sizes and numbers in the requests of external task workers. Each error names the field and its limit. */
 final class WorkerLimits {
 
     static final int MAX_TASKS = 100;

@@ -24,7 +24,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** An administrator replaces a group's name and members. Its open tasks follow. */
+/** An administrator changes the name and members of a task group. The group's open tasks move to the new members. */
 @Order(2)
 @CommandRoute(
         name = "define-task-group",

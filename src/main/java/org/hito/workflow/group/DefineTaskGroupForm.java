@@ -7,7 +7,11 @@ import org.hito.identity.PersonView;
 import org.hito.workflow.assignment.TaskGroup;
 import org.jspecify.annotations.Nullable;
 
-/** @param members usernames */
+/**
+ * The form data for creating or changing a group of users to which tasks can be assigned.
+ *
+ * @param members usernames
+ */
 record DefineTaskGroupForm(String name, String key, @Nullable List<String> members) {
 
     TaskGroup toGroup(UUID id, People people) {

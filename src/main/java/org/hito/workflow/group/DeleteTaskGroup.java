@@ -11,7 +11,7 @@ import org.hito.workflow.assignment.TaskGroup;
 import org.hito.workflow.assignment.TaskGroups;
 import org.springframework.http.HttpStatus;
 
-/** An administrator deletes a group. Tasks that nobody else holds go to their directors. */
+/** An administrator deletes a task group. Tasks that are left without an assignee go to the director of their initiative. */
 @CommandRoute(
         name = "delete-task-group",
         summary = "Delete a group",

@@ -13,7 +13,7 @@ import org.hito.workflow.assignment.TaskGroup;
 import org.hito.workflow.assignment.TaskGroups;
 import org.springframework.stereotype.Component;
 
-/** Shows the groups to administrators and auditors. */
+/** Loads the task groups (user groups to which tasks can be assigned) for administrators and auditors. */
 @Component
 public class TaskGroupDirectory
         implements SubjectLoader<TaskGroup>, ApiView<TaskGroup, TaskGroupDirectory.TaskGroupView> {

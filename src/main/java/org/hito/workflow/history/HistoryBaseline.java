@@ -12,8 +12,9 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Records the process history that an earlier version left, once, at the first start after the upgrade. Leaving out old rows by
- * their dates instead would let anybody change them, or insert backdated ones, unnoticed.
+ * Copies the process history left by an earlier version of Hito into the audit log, once, at the first startup after the
+ * upgrade. Exempting old rows from the tamper check by their dates would let anyone change them, or insert backdated ones,
+ * unnoticed.
  */
 @Component
 class HistoryBaseline implements SmartLifecycle {

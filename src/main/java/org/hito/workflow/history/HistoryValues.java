@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The values of a history row as the audit log records them: every column that a diagram, a table of times or a proof reads.
- * The field names are stored in the audit log, so they never change. An empty text stands for null.
+ * The field names are stored in the audit log, so they never change. An empty string represents null.
  */
 public final class HistoryValues {
 

@@ -4,7 +4,7 @@ import java.util.UUID;
 import org.hito.workflow.task.TaskRow;
 import org.jspecify.annotations.Nullable;
 
-/** A step with an incident. */
+/** A process step that cannot continue because of an incident: an error in its model or in an external system. */
 public sealed interface BlockedStep {
 
     /** The id of the incident. */

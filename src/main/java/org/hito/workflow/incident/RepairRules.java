@@ -21,7 +21,7 @@ import org.hito.workflow.task.TaskRow;
 import org.springframework.stereotype.Component;
 import org.springframework.util.function.SingletonSupplier;
 
-/** Which steps with an incident may be reassigned or skipped. All others can only be retried. */
+/** Decides which blocked process steps may be reassigned or skipped. All others can only be retried. */
 @Component
 public class RepairRules {
 

@@ -6,7 +6,10 @@ import org.camunda.commons.utils.cache.Cache;
 import org.camunda.commons.utils.cache.ConcurrentLruCache;
 import org.hito.workflow.region.ConnectedModel;
 
-/** Makes every model that the engine returns a {@link ConnectedModel}. */
+/**
+ * Creates Camunda's model caches. They pass each BPMN model through {@link ConnectedModel}, so that its nodes list their
+ * incoming and outgoing flows correctly.
+ */
 class ConnectedModels implements CacheFactory {
 
     @Override

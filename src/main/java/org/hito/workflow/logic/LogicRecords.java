@@ -6,7 +6,10 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.springframework.stereotype.Component;
 
-/** The inputs of a table are form answers, so its audit entry has the read rule of those forms. */
+/**
+ * Declares the audit event for the evaluation of a chamber's own decision table. Its inputs are form answers, so only users
+ * who may read those forms may read it.
+ */
 @Component
 class LogicRecords implements RecordDeclaration {
 

@@ -15,7 +15,10 @@ import org.camunda.bpm.engine.impl.pvm.process.ScopeImpl;
 import org.camunda.bpm.engine.impl.util.xml.Element;
 import org.hito.workflow.region.TaskAssignment;
 
-/** Gives a called process of the chamber its caller's business key, and takes it from the same release. */
+/**
+ * A BPMN parse listener for call activities that call a chamber-defined process. It passes on the caller's business key and
+ * initiative, and binds the call to the same deployment.
+ */
 final class OwnCalls extends AbstractBpmnParseListener {
 
     private static final String INITIATIVE = "initiativeId";

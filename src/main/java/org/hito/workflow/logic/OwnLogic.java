@@ -18,7 +18,10 @@ import org.hito.workflow.task.TaskScopes;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Evaluates a chamber's own tables, and supplies the own variables that the engine does not store. */
+/**
+ * Evaluates the decision tables that a chamber has added, and resolves the variables of its conditions that Camunda does not
+ * store, such as form answers.
+ */
 @Component
 class OwnLogic {
 

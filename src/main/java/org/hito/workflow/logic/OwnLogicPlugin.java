@@ -29,7 +29,10 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
-/** Connects {@link OwnLogic} to the engine. It looks that bean up late, because the engine is created first. */
+/**
+ * A Camunda plugin that lets {@link OwnLogic} evaluate a chamber's own decision tables and variables. It looks that bean up
+ * lazily, because the engine is created first.
+ */
 @Component
 @Order(Ordering.DEFAULT_ORDER + 3)
 class OwnLogicPlugin extends AbstractCamundaConfiguration {

@@ -10,7 +10,10 @@ import org.camunda.bpm.engine.impl.persistence.entity.ExecutionEntity;
 import org.camunda.bpm.engine.impl.persistence.entity.TaskEntity;
 import org.camunda.bpm.engine.impl.pvm.delegate.ActivityExecution;
 
-/** Ends the token of a catch-up task where it would move on, because the process is already further ahead. */
+/**
+ * Makes the process path end when a catch-up task is completed, because the process is already further ahead. A catch-up
+ * task is a step that a model migration has added before the current one.
+ */
 final class CatchUpBehavior {
 
     /** Marks a catch-up task. The priority is in the task's own row, so ordinary completions need no further query. */

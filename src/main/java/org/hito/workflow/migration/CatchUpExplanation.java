@@ -8,7 +8,10 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Explains why a catch-up task is open, and warns on a task that cannot be submitted before it. */
+/**
+ * Explains on a task's page that it is a catch-up task: an earlier step that a model migration has added. It also warns on
+ * tasks that cannot be submitted until that step is done.
+ */
 @Component
 class CatchUpExplanation implements TaskAside {
 

@@ -27,7 +27,10 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Opens skipped steps beside the current work, and makes sure that they are done before the next decision. */
+/**
+ * Opens tasks for the earlier steps that a model migration has added to a running process. They run in parallel with the
+ * current work, and must be done before the next decision.
+ */
 @Component
 class CatchUpTasks {
 

@@ -6,7 +6,7 @@ import java.util.List;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 
-/** Collects the effects of one migration in the current language. */
+/** Collects localised descriptions of what migrating an initiative to new process models changes. */
 final class ChangeList {
 
     private final List<MigrationChange> changes = new ArrayList<>();

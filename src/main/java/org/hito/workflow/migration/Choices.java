@@ -8,7 +8,10 @@ import org.camunda.bpm.model.bpmn.instance.ExclusiveGateway;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
 
-/** Decides which flows leave an element. Choices that the instance has made are kept, and new conditions are evaluated. */
+/**
+ * Decides which outgoing flows a process instance would take at an element of the model that it is migrated to. Choices that
+ * the instance has made are kept, and new conditions are evaluated.
+ */
 final class Choices {
 
     private final Collection<SequenceFlow> taken;

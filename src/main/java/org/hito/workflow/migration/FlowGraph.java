@@ -24,7 +24,10 @@ import org.camunda.bpm.model.bpmn.instance.StartEvent;
 import org.camunda.bpm.model.bpmn.instance.SubProcess;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 
-/** The order of the elements in one model. Embedded subprocesses are flattened. */
+/**
+ * A BPMN model as a graph, used in migrations to find its loops and the order of its elements. Embedded subprocesses are
+ * flattened.
+ */
 final class FlowGraph {
 
     private final BpmnModelInstance model;
@@ -115,7 +118,7 @@ final class FlowGraph {
                 : flow.getConditionExpression().getTextContent().strip();
     }
 
-    /** The candidate that stands for a flow of another version: it has the same id, or else the same target or condition. */
+    /** The candidate that corresponds to a flow of another version: it has the same id, or else the same target or condition. */
     static Optional<SequenceFlow> counterpart(SequenceFlow flow, Collection<SequenceFlow> candidates) {
         return Stream.<Function<SequenceFlow, String>>of(
                         SequenceFlow::getId, it -> it.getTarget().getId(), FlowGraph::condition)

@@ -19,7 +19,10 @@ import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.task.TaskForms;
 import org.springframework.stereotype.Component;
 
-/** Reads the tokens and data of a process instance, and does what the engine's public API cannot. */
+/**
+ * Reads the current positions (tokens) and data of a process instance for a migration, using Camunda's internals where its
+ * public API is not enough.
+ */
 @Component
 class InstanceState {
 

@@ -2,7 +2,7 @@ package org.hito.workflow.migration;
 
 import org.hito.platform.StateConflict;
 
-/** The initiative cannot be migrated from its current position. */
+/** Thrown when an initiative cannot be migrated to the new process models from its current position. */
 public class MigrationBlocked extends StateConflict {
 
     private final String element;

@@ -8,7 +8,7 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.springframework.stereotype.Component;
 
-/** Declares the migrations of process instances and the waivers of steps. */
+/** Declares the record types for migrations of process instances and for the new steps that were waived in them. */
 @Component
 class MigrationRecords implements RecordDeclaration {
 

@@ -8,7 +8,10 @@ import org.camunda.bpm.model.bpmn.instance.ExclusiveGateway;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
 
-/** Finds the stored answers with which a new model would not have let an instance reach its position. */
+/**
+ * Finds, during a migration, the earlier form answers for which a gateway of the new model would have sent the process
+ * instance back instead of letting it reach its current step.
+ */
 final class Rejections {
 
     private final FlowGraph source;

@@ -18,8 +18,9 @@ import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 
 /**
- * Follows a model along the path that an instance would have taken on it. Choices that the instance has made are kept. New
- * conditions are evaluated, unless they need the answers of a step that is still to be done.
+ * Simulates the path that a running process instance would have taken through the model that it is migrated to. Choices that
+ * the instance has made are kept. New conditions are evaluated, unless they need the answers of a step that is still to be
+ * done.
  */
 final class Replay {
 

@@ -14,7 +14,10 @@ import org.hito.workflow.task.WaivedSteps;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Reads and stores waivers. Callers check who may read them. */
+/**
+ * Loads and stores step waivers: the records that an initiative does not have to do a step of its process. Callers check who
+ * may read them.
+ */
 @Component
 public class StepWaivers implements WaivedSteps {
 

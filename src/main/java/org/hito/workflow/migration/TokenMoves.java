@@ -16,7 +16,7 @@ import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
 import org.camunda.bpm.model.bpmn.instance.StartEvent;
 import org.camunda.bpm.model.bpmn.instance.SubProcess;
 
-/** Decides where the tokens of an instance are in the target model. */
+/** Decides at which elements of the new BPMN model a migrated process instance continues. */
 final class TokenMoves {
 
     private final FlowGraph source;

@@ -19,7 +19,7 @@ import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 import org.jspecify.annotations.Nullable;
 
-/** Checks where user tasks are, who they are for, and when they are due. */
+/** Validates the user tasks of a chamber's BPMN model: their position, assignees and due dates. */
 public final class AssignmentCheck {
 
     private static final Pattern GROUP_KEY = Pattern.compile("[A-Za-z][A-Za-z0-9_-]{0,39}");

@@ -15,8 +15,9 @@ import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
 import org.camunda.bpm.model.xml.instance.DomElement;
 
 /**
- * Connects a model as the engine does, so that {@link FlowNode#getOutgoing} and {@link FlowNode#getIncoming} can be
- * trusted. The engine reads only the ends of each flow, and leads a flow into a link event straight to its catch event.
+ * Rebuilds the links between the nodes of a parsed BPMN model as Camunda reads them, so that {@link FlowNode#getOutgoing}
+ * and {@link FlowNode#getIncoming} are reliable. Camunda uses only the source and target of each flow, and leads a flow into
+ * a link event straight to its catch event.
  */
 public final class ConnectedModel {
 

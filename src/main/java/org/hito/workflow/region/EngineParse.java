@@ -11,7 +11,10 @@ import org.camunda.bpm.engine.impl.el.Expression;
 import org.camunda.bpm.engine.impl.el.JuelExpressionManager;
 import org.camunda.bpm.engine.impl.persistence.entity.DeploymentEntity;
 
-/** Runs the engine's parser without an engine, so that an accepted model can be deployed. */
+/**
+ * Validates a BPMN file with Camunda's own parser, without starting an engine, so that an accepted model can also be
+ * deployed.
+ */
 final class EngineParse extends StandaloneProcessEngineConfiguration {
 
     private EngineParse() {

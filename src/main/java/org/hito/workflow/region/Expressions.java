@@ -12,7 +12,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The expressions that a model may contain: those of the released models, and conditions in a closed grammar. */
+/**
+ * Decides which expressions a chamber's BPMN model may contain: those in Hito's released models, and conditions in a
+ * restricted grammar.
+ */
 final class Expressions {
 
     private static final int MAX_LENGTH = 500;

@@ -21,7 +21,10 @@ import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
 import org.camunda.bpm.model.bpmn.instance.StartEvent;
 import org.camunda.bpm.model.bpmn.instance.SubProcess;
 
-/** A process as the engine connects it: by the ends of its flows, in document order, with subprocesses and their events. */
+/**
+ * An index of the nodes, flows, subprocesses and events of a BPMN process, for model validation. Like Camunda, it links
+ * nodes by each flow's source and target, in document order.
+ */
 final class FlowIndex {
 
     /** The scope of the elements that are in no subprocess. */

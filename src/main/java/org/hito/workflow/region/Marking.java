@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * One state of a simulated process instance.
  *
  * @param tokens the sorted ids of the elements that have a token
- * @param variables an empty value stands for null, such as an optional answer that was not given
+ * @param variables an empty value represents null, such as an optional answer that was not given
  * @param last the last standard step and its result
  * @param branch the non-interrupting event whose side branch this is; empty for the main flow
  */

@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
 import org.xml.sax.helpers.AttributesImpl;
 import org.xml.sax.helpers.LocatorImpl;
 
-/** A user task that each of its holders does. It has the multi-instance marker, with no collection and no cardinality. */
+/**
+ * Recognises and parses a user task that every member of the assigned group must complete. In BPMN it has the multi-instance
+ * marker, with no collection and no cardinality.
+ */
 public final class MemberStep {
 
     /** The collection that the engine is given for such a task. No model can use a name with a dot. */

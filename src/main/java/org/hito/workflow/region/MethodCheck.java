@@ -13,8 +13,8 @@ import org.camunda.bpm.model.bpmn.instance.ParallelGateway;
 import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
 
 /**
- * Checks that a region's lifecycle and phase models still follow the method: each phase ends with evidence before the
- * council and can be returned, and funding cannot be bypassed.
+ * Checks that a chamber's customised lifecycle and phase models still follow the cluster methodology: each phase ends by
+ * submitting evidence to the council, which can return it, and funding cannot be bypassed.
  */
 final class MethodCheck {
 

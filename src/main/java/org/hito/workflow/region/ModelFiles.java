@@ -14,7 +14,7 @@ import org.springframework.util.StringUtils;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A process, table or form is stored in a file that is named after its id. */
+/** Helpers that relate the id of a process, decision table or form to its file, which is named after that id. */
 public final class ModelFiles {
 
     private ModelFiles() {}

@@ -10,7 +10,7 @@ import org.springframework.context.annotation.ClassPathScanningCandidateComponen
 import org.springframework.core.ResolvableType;
 import org.springframework.util.ClassUtils;
 
-/** Finds out from a form's record which answers Hito's code cannot do without. */
+/** Determines which form fields Hito's code requires, by inspecting the Java record to which the form is bound. */
 final class NeededAnswers {
 
     private NeededAnswers() {}

@@ -10,7 +10,10 @@ import org.camunda.bpm.model.bpmn.instance.camunda.CamundaIn;
 import org.camunda.bpm.model.bpmn.instance.camunda.CamundaProperties;
 import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 
-/** Checks the calls of a chamber's own processes. Hito passes them the business key and shares the answers. */
+/**
+ * Validates the call activities that call a chamber-defined process. They must not call a request, and need no variable
+ * mappings to share form answers, because Hito passes the business key.
+ */
 final class OwnCallCheck {
 
     private OwnCallCheck() {}

@@ -151,7 +151,7 @@ public final class OwnVariables {
         return all;
     }
 
-    /** Empty unless the variable stands for a valid {@link MemberCondition}. */
+    /** Empty unless the variable represents a valid {@link MemberCondition}. */
     public Optional<MemberAnswers> memberAnswers(String name) {
         return Optional.ofNullable(byMemberCondition.get(name));
     }

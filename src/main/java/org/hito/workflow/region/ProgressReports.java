@@ -10,7 +10,10 @@ import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
 
-/** Counts the progress reports that a model of the operating year asks for, whether it draws them as a loop or in a row. */
+/**
+ * Counts the progress reports that the BPMN model of an initiative's operating year requires, whether they are modelled as a
+ * loop or in sequence.
+ */
 public final class ProgressReports {
 
     static final String FORM = "report-quarter";

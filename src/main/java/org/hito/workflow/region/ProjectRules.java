@@ -8,7 +8,10 @@ import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.camunda.CamundaIn;
 import org.hito.workflow.region.Simulation.Succession;
 
-/** Method rules for projects. A model may add reviews and choose where a project returns to, but it cannot add or bypass a gate. */
+/**
+ * Validates a chamber's customised project model. It may add reviews and choose where a project returns to, but it cannot
+ * add or bypass a gate (the decision that ends a stage).
+ */
 final class ProjectRules {
 
     static final String GATING = "project-gating";

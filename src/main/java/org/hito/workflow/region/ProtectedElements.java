@@ -6,7 +6,7 @@ import java.util.Set;
 import org.camunda.bpm.model.bpmn.Bpmn;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 
-/** The elements of a shipped model that the check does not let a chamber remove. */
+/** Lists the elements of a standard BPMN model that a chamber may not remove when it customises the model. */
 public final class ProtectedElements {
 
     private ProtectedElements() {}

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.SortedMap;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 
-/** Runs every check on a chamber's own files. */
+/** Runs all validations on a release: the set of models, forms and decision tables that a chamber has customised. */
 final class ReleaseCheck {
 
     private final SortedMap<String, byte[]> shipped;

@@ -9,7 +9,8 @@ import org.springframework.core.io.ClassPathResource;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * What regional folders may rely on because a release shipped it, whatever the shipped models look like today.
+ * The names and form fields that past releases of Hito shipped. A chamber's customised models may still rely on them, even
+ * if today's standard models differ.
  *
  * @param vocabulary the delegates, variables, messages and roles that released models use
  * @param fields the field paths of each released form, by file name, as of the form's first release

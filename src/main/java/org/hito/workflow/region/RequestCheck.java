@@ -12,7 +12,10 @@ import org.camunda.bpm.model.bpmn.instance.StartEvent;
 import org.camunda.bpm.model.bpmn.instance.camunda.CamundaProperties;
 import org.springframework.util.StringUtils;
 
-/** Checks a request, and that no other process uses what only requests have. */
+/**
+ * Validates the BPMN model of a request (a chamber-defined process that users start with a form). It also reports other
+ * processes that use features reserved for requests.
+ */
 final class RequestCheck {
 
     private final String file;

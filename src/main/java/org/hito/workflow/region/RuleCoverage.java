@@ -97,7 +97,7 @@ final class RuleCoverage {
                 constants
                         .map(LocalDateTime.class::cast)
                         .flatMap(it -> Stream.of(it.minusNanos(1), it, it.plusNanos(1)));
-            // No constant can contain a quotation mark, so it stands for all other texts.
+            // No constant can contain a quotation mark, so it represents all other texts.
             case CHOICE, TEXT ->
                 anyValue || column.predefined().isEmpty()
                         ? Stream.concat(constants, Stream.of("\""))

@@ -22,7 +22,10 @@ import org.camunda.bpm.model.bpmn.instance.camunda.CamundaOut;
 import org.hito.workflow.region.FlowIndex.Flow;
 import org.hito.workflow.region.FlowIndex.Node;
 
-/** Which variables each element reads and sets in a simulation, and the values that are tried. */
+/**
+ * Determines which variables each BPMN element reads and sets, and which values to try, when a model is validated by
+ * simulation.
+ */
 final class SimulatedVariables {
 
     private static final BigDecimal SMALL_STEP = new BigDecimal("0.001");

@@ -24,7 +24,10 @@ import org.hito.workflow.region.FlowIndex.Flow;
 import org.hito.workflow.region.FlowIndex.Node;
 import org.hito.workflow.region.FlowIndex.Trigger;
 
-/** Visits every state that an instance of a process can reach: with every answer, every event, and parallel steps in every order. */
+/**
+ * Simulates a BPMN process to validate it. It visits every state that an instance can reach: with every answer, every event,
+ * and parallel steps in every order.
+ */
 final class Simulation {
 
     static final int MAX_STATES = 50_000;

@@ -23,8 +23,9 @@ import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 
 /**
- * Finds the standard steps of a model: those that run Hito's own code, forms, messages and dates. The records behind them guard their own
- * transitions, so these steps work only in their standard order. Apart from funding, the questionnaires of a phase are not among them.
+ * Finds the standard steps of a BPMN model: those that run Hito's own code, forms, messages and dates. They work only in
+ * their standard order, because the domain objects behind them reject other transitions. Apart from funding, the
+ * questionnaires of a phase are not among them.
  */
 final class StandardSteps {
 

@@ -106,7 +106,7 @@ public record TaskAssignment(String form, List<String> groups, String person, St
         return !STANDARD.contains(process);
     }
 
-    /** The roles that somebody can hold in an {@linkplain #isExtensible extensible} process. */
+    /** The roles that a person can have in an {@linkplain #isExtensible extensible} process. */
     public static List<String> rolesIn(String process) {
         if (isOwn(process)) {
             return List.of("director", "professional", "secretary", "chair", RequestModel.REQUESTER);

@@ -5,7 +5,10 @@ import java.util.Set;
 import org.camunda.bpm.model.bpmn.instance.SubProcess;
 import org.hito.workflow.region.Marking.Result;
 
-/** Where a model must not add a task, a timer or an external task, because Hito's records and the process would disagree meanwhile. */
+/**
+ * Defines where a chamber must not add a task, a timer or an external task to a BPMN model. While the process waited there,
+ * Hito's stored data would disagree with it.
+ */
 public final class WaitRules {
 
     /** These open a matter that the next step takes to a council. */

@@ -8,7 +8,10 @@ import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 import org.hito.workflow.region.FlowIndex.Node;
 import org.hito.workflow.region.Simulation.Succession;
 
-/** Method rules for the operating year. The council decides on the plan and on the annual report, and progress is reported in between. */
+/**
+ * Validates a chamber's customised model of an initiative's operating year. The council must decide on the plan and on the
+ * annual report, and progress must be reported in between.
+ */
 final class YearRules {
 
     private static final String PLAN = "${submitPlanDelegate}";

@@ -18,9 +18,9 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Applies the {@link DateRule} to the new dates in a form. An initial value is exempt, so that an old record stays editable.
- * So is a field with the property {@code historical}. The standard form decides for all its versions and regional copies.
- * A date that a chamber has added may mean anything, so it is questioned but never rejected.
+ * Validates the dates entered in a form with {@link DateRule}. Initial values are exempt, so that an old record stays
+ * editable. So are fields that have the property {@code historical} in Hito's standard version of the form. A date field
+ * that a chamber has added can only cause a warning, because its meaning is unknown.
  */
 @Component
 class FormDates {

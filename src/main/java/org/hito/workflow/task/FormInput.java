@@ -11,7 +11,7 @@ import org.hito.platform.Permission;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The answers that were submitted to a {@link FormCommand}. */
+/** The answers that were submitted to a {@link FormCommand} (a command whose input is a form), with methods to validate them. */
 public final class FormInput {
 
     private final FormSubmission submission;

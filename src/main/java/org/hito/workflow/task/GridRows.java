@@ -8,7 +8,10 @@ import org.hito.form.GridView;
 import org.hito.spreadsheet.upload.UploadedFile;
 import tools.jackson.databind.JsonNode;
 
-/** Imports and assesses the rows of a list with the property {@code grid}. Each row is an organisation. */
+/**
+ * Imports the rows of an editable table in a form (a list with the property {@code grid}) from a spreadsheet, and assesses
+ * each. Each row is an organisation.
+ */
 public interface GridRows {
 
     /**

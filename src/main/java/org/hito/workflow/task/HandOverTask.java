@@ -25,7 +25,7 @@ public class HandOverTask {
 
     static final String HANDED_OVER = "task.handed-over";
 
-    /** Somebody who may do the task. */
+    /** A person who may do the task. */
     @Schema(name = "TaskColleague")
     public record Colleague(String username, String name) {}
 

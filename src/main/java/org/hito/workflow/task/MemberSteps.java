@@ -18,13 +18,16 @@ import org.hito.workflow.region.MemberStep;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
-/** Gives the engine the members of a {@link MemberStep}. Beans are looked up late, because the engine is created first. */
+/**
+ * A Camunda plugin that creates one task per person for a {@link MemberStep}, which every member of a group must complete.
+ * Beans are looked up lazily, because the engine is created first.
+ */
 @Component
 class MemberSteps extends AbstractProcessEnginePlugin {
 
     private static final String MEMBER = "step.member";
 
-    /** Stands for the one task of a step that nobody holds. It is routed like any other. */
+    /** Placeholder member for the single task of a step that has no members. That task is routed like any other. */
     private static final String NOBODY = "";
 
     private final ObjectProvider<TaskRouter> routers;

@@ -3,7 +3,10 @@ package org.hito.workflow.task;
 import java.util.List;
 import java.util.Set;
 
-/** Finds the module of a chamber's own process. No module knows its id, so the business key decides. */
+/**
+ * Supplies the {@link TaskScope} of a task in a chamber-defined process. No module knows such a process by its id, so it
+ * delegates to the module that recognises the business key.
+ */
 record OwnProcessScopes(List<TaskScopes> modules) implements TaskScopes {
 
     @Override

@@ -21,7 +21,7 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Sends the reminders that a chamber has drawn in its models. */
+/** Sends the reminders that a chamber has added to its BPMN models as service tasks. */
 @Component
 public class Reminders {
 

@@ -7,7 +7,10 @@ import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.engine.TaskAssignments;
 import org.springframework.stereotype.Component;
 
-/** Which steps a running process can open again. An earlier round may have followed another release. */
+/**
+ * Filters a list of steps down to those that a running process can reopen. A step that was done earlier may be missing from
+ * the model version that now applies.
+ */
 @Component
 public class RepeatableSteps {
 

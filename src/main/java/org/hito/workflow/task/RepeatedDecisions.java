@@ -11,7 +11,10 @@ import org.hito.workflow.region.RequestModel;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A review that opens again must not offer its earlier decision, or the reviewer would repeat it by accident. */
+/**
+ * Removes the earlier decision from the prefilled form of a reopened review task, so that the reviewer does not repeat it by
+ * accident.
+ */
 @Component
 class RepeatedDecisions {
 

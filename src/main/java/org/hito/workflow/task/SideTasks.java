@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import org.springframework.stereotype.Component;
 
-/** The open tasks that keep a process running beside, or after, one of its steps. */
+/** Finds the other open tasks that keep a process running in parallel with a given step, or after it. */
 @Component
 public class SideTasks {
 

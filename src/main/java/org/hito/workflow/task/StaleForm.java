@@ -13,13 +13,16 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Rolls back the submit of a Camunda form whose record has changed since it was opened. {@link StartFormPage} shows the merged form. */
+/**
+ * Thrown when a form is submitted for a record that has changed since the form was opened. The submission is rolled back,
+ * and {@link StartFormPage} shows the user's changes merged with the current values.
+ */
 public final class StaleForm extends RuntimeException {
 
     /**
      * @param current the form with the values that are stored now
      * @param data the user's changes, applied to these values
-     * @param changed the fields that somebody else changed
+     * @param changed the fields that another user changed
      * @param contested those of them where the user's value would replace the other's
      */
     record Merge(

@@ -20,7 +20,7 @@ import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Stores the current user's drafts of start forms, one per form and topic. */
+/** Stores the current user's drafts of forms that belong to a command instead of a task, one per form and subject. */
 @Component
 public class StartDrafts {
 

@@ -18,8 +18,8 @@ import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
- * Starts a chamber's own process with its start form. The form is stored as a completed task, so that conditions, the
- * audit log and proofs treat its answers like all others.
+ * Starts a chamber-defined process from its submitted start form. The form is stored as a completed task, so that
+ * conditions, the audit log and exports for auditors treat its answers like all others.
  */
 @Component
 public class StartForms {

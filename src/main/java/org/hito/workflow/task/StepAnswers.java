@@ -20,7 +20,10 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Submitted forms with their labels, authors and files, in the current language. Callers check who may read them. */
+/**
+ * Loads submitted forms for display, with their labels, authors and files, in the current language. Callers check who may
+ * read them.
+ */
 @Component
 public class StepAnswers {
 

@@ -7,7 +7,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.util.MultiValueMap;
 
-/** Asks before an irreversible answer to a task. The form's handler declares it, so it applies to every version of the form. */
+/**
+ * Asks the user to confirm before a task is submitted with an irreversible answer. The form's handler declares the question,
+ * so it applies to every version of the form.
+ */
 @Component
 public class TaskConfirmations {
 

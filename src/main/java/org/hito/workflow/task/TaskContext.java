@@ -22,9 +22,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
- * The earlier answers and files that the holder of an open task may read. A step that the chamber has assigned shows the whole
- * phase, year, founding, project or request, and gives no other access to the initiative. A decision shows the chamber's own
- * steps. A step that is done again, or that the chamber has added, shows those that led to it.
+ * Loads the earlier form answers and files that are shown to the assignee of an open task, and grants read access to them. A
+ * task that the chamber has assigned shows the whole phase, year, founding, project or request, and gives no other access to
+ * the initiative. A decision task shows the steps that the chamber added. A repeated or added step shows the steps that led
+ * to it.
  */
 @Component
 public class TaskContext implements ReadGrant {

@@ -2,7 +2,7 @@ package org.hito.workflow.task;
 
 /**
  * Builds the SQL that lists a person's open tasks by due date. It reads about as many rows as it returns, because it starts
- * from the person's audience keys, their claimed tasks, or the tasks of the requested initiative.
+ * from the person's roles and seats (audience keys), their claimed tasks, or the tasks of the requested initiative.
  */
 final class TaskListSql {
 

@@ -11,7 +11,10 @@ import org.hito.audit.record.SearchScope;
 import org.hito.identity.People;
 import org.jspecify.annotations.Nullable;
 
-/** The live table of tasks. A team reads those of its initiative, and every user reads their own task list. */
+/**
+ * Defines the table of tasks that Excel and Power BI read through the REST API. A team reads those of its initiative, and
+ * every user reads their own task list.
+ */
 final class TaskLiveTable {
 
     private record Names(String task, @Nullable String subject, @Nullable String project) {}

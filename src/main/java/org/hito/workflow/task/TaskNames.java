@@ -50,7 +50,7 @@ public class TaskNames {
                 : Optional.of(title(row, LocaleContextHolder.getLocale()));
     }
 
-    /** Why the director has a task that the model gives to somebody else, or null. */
+    /** Why the director has a task that the model assigns to another role or group, or null. */
     @Nullable
     String fallbackReason(TaskRow row) {
         if (row.routing() != TaskRow.Routing.FALLBACK) {

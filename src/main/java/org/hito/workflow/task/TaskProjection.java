@@ -25,7 +25,10 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Keeps the projection of tasks in the transaction in which the engine creates, migrates or deletes them. */
+/**
+ * Keeps Hito's own table of tasks in step with Camunda, in the transaction in which the engine creates, migrates or deletes
+ * a task.
+ */
 @Component
 public class TaskProjection implements TaskWatcher {
 

@@ -13,7 +13,7 @@ import org.hito.audit.record.RecordType;
 import org.hito.identity.People;
 import org.springframework.stereotype.Component;
 
-/** Declares tasks. */
+/** Declares the record type and audit events of process tasks. */
 @Component
 class TaskRecords implements RecordDeclaration {
 

@@ -9,7 +9,10 @@ import org.hito.workflow.engine.Processes;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
 
-/** What an administrator can do to an open task with an incident. Callers check the permission and the kind of step. */
+/**
+ * Lets an administrator repair an open task that has failed with an incident, for example by retrying or reassigning it.
+ * Callers check the permission and the kind of step.
+ */
 @Component
 public class TaskRepairs {
 

@@ -23,7 +23,10 @@ import org.hito.workflow.task.TaskRow.Routing;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Turns the roles, groups and people that a model names into audience keys. */
+/**
+ * Determines who may do a task: turns the roles, groups and people that a BPMN model names into audience keys such as
+ * {@code director@<initiative>}.
+ */
 @Component
 class TaskRouter {
 

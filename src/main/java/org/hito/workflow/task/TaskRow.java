@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A task in the projection.
+ * A row in Hito's own copy of the engine's user tasks.
  *
  * @param workingDays the task's own term, or null if it follows the due date of its process
  * @param partOf see {@link TaskScopes#partOf}

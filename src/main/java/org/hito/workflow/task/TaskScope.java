@@ -7,7 +7,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The initiative, due date and role scopes of a process's tasks.
+ * The context of a process's tasks: their initiative, their due date, and the initiative or council to which each role
+ * refers.
  *
  * @param due when they should be done, or null
  * @param holders the id after the {@code @} of each role: the initiative for the director, the council for the chair

@@ -15,7 +15,7 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.stereotype.Component;
 import org.springframework.web.context.request.RequestContextHolder;
 
-/** Turns an open task that cannot be shown into an incident, so that it blocks nothing but itself. */
+/** Reports an incident for an open task whose form is missing or cannot be prepared, so that other tasks keep working. */
 @Component
 class UnavailableTasks {
 

@@ -4,7 +4,8 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * Published when a team member gives colleagues a to-do, completes theirs or mentions them.
+ * Published when a team member assigns a to-do to colleagues, completes a to-do that they created, or mentions them in a
+ * comment.
  *
  * @param event the texts are {@code notice.<event>} and {@code notification.<event>.*}
  */

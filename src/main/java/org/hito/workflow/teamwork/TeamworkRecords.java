@@ -7,7 +7,7 @@ import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
 import org.springframework.stereotype.Component;
 
-/** Declares to-dos and comments. */
+/** Declares the record types of a team's to-dos and comments. */
 @Component
 class TeamworkRecords implements RecordDeclaration {
 

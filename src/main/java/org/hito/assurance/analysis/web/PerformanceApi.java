@@ -10,7 +10,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Reads how a process performs. */
+/** The REST endpoint for process statistics: step durations, on-time rates and the paths taken. */
 @RestController
 class PerformanceApi {
 

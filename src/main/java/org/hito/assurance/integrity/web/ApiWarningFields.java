@@ -10,7 +10,10 @@ import org.jspecify.annotations.Nullable;
 import org.springdoc.core.customizers.GlobalOpenApiCustomizer;
 import org.springframework.stereotype.Component;
 
-/** Describes the field that {@link ApiWarnings} adds to responses and to their listed records. */
+/**
+ * Adds to the OpenAPI document the field {@code integrityWarning}, which {@link ApiWarnings} puts in responses and in their
+ * listed records.
+ */
 @Component
 class ApiWarningFields implements GlobalOpenApiCustomizer {
 

@@ -26,8 +26,9 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Adds {@code integrityWarning} to an API response whose page would show a warning, to the responses below the path of such a
- * record, and to each listed record that is known to differ from the audit log. It marks only what the caller receives anyway.
+ * Adds the field {@code integrityWarning} to API responses about records that are known to differ from the audit log. It
+ * marks a response whose page would show a warning, the responses below such a record's path, and each such record in a
+ * list. It marks only data that the caller receives anyway.
  */
 @ControllerAdvice
 class ApiWarnings implements ResponseBodyAdvice<Object> {

@@ -12,8 +12,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.ui.Model;
 
 /**
- * The shared controller logic for downloading a proof. The proof is prepared first, so that the page can show its hash
- * before the download.
+ * The shared controller logic for downloading a proof (a ZIP file that auditors verify offline). The file is prepared first,
+ * so that the page can show its hash before the download.
  */
 @Component
 class OfferProof {

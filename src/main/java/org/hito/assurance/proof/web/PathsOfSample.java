@@ -3,7 +3,10 @@ package org.hito.assurance.proof.web;
 import org.hito.assurance.search.DecisionSample;
 import org.springframework.web.util.UriComponentsBuilder;
 
-/** Builds the URLs of a sample's proof. A sample has no id, so they contain its criteria. */
+/**
+ * Builds the URLs for downloading the proof (a ZIP file that auditors verify offline) of a sample of decisions. A sample has
+ * no id, so the URLs contain its criteria.
+ */
 final class PathsOfSample {
 
     private PathsOfSample() {}

@@ -12,7 +12,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The REST endpoints that download proofs as ZIP files. */
+/** The REST endpoints that download proofs: ZIP files that auditors verify offline. */
 @RestController
 class ProofApi {
 

@@ -16,7 +16,10 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 
-/** The pages that offer the proof of a decision, an initiative or the whole community. */
+/**
+ * The pages for downloading the proof (a ZIP file that auditors verify offline) of a decision, an initiative or the whole
+ * community.
+ */
 @Controller
 class ProofPages {
 

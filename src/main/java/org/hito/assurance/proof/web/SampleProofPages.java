@@ -12,7 +12,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** The pages that prepare and offer the proof of a sample of decisions. */
+/** The pages that prepare and offer the proof (a ZIP file that auditors verify offline) of a sample of decisions. */
 @Controller
 class SampleProofPages {
 

@@ -22,7 +22,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The meeting pack, for everybody who sees the session. */
+/** Downloads the meeting pack (one PDF with a session's agenda, briefs and documents), for all users who can see the session. */
 @RestController
 @TodayOnly
 class PackDownload {

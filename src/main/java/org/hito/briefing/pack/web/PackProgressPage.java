@@ -13,7 +13,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** Shows the progress of a large pack while the browser waits for the file. */
+/** Shows the progress of building a large meeting pack (the PDF for a council session) while the browser waits for the file. */
 @Controller
 @TodayOnly
 class PackProgressPage {

@@ -8,7 +8,10 @@ import org.camunda.bpm.engine.variable.Variables;
 import org.hito.council.advisory.Consultations;
 import org.springframework.stereotype.Component;
 
-/** Passes the consulted seats to the multi-instance task, without storing them as a variable. */
+/**
+ * Passes the seats of the consulted advisers to the multi-instance task that collects their opinions, without storing them
+ * as a process variable.
+ */
 @Component
 class CallAdvisersDelegate implements JavaDelegate {
 

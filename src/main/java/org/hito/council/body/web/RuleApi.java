@@ -11,7 +11,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The REST endpoints for voting rules: all versions of a body's rule, and the built-in rule packs. */
+/** The REST endpoints for voting rules: all versions of a body's rule, and the built-in presets (rule packs). */
 @RestController
 class RuleApi {
 

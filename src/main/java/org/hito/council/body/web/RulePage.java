@@ -19,7 +19,10 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** Submits the rule form of a body's page. A rejected rule stays in the form, which the generated handler cannot do. */
+/**
+ * Handles the form on a body's page that changes its voting rule. It is hand-written so that a rejected rule stays in the
+ * form, which the generated handler cannot do.
+ */
 @Controller
 class RulePage {
 

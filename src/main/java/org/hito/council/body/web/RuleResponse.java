@@ -4,7 +4,7 @@ import org.hito.command.ApiView;
 import org.hito.council.body.RuleVersion;
 import org.springframework.stereotype.Component;
 
-/** A change of rule returns the version that it produced. */
+/** Converts the result of changing a body's voting rule, the new rule version, to its API response. */
 @Component
 class RuleResponse implements ApiView<RuleVersion, BodyView.RuleView> {
 

@@ -4,7 +4,7 @@ import org.hito.command.ApiView;
 import org.hito.council.round.RoundContext;
 import org.springframework.stereotype.Component;
 
-/** Commands on a round return the changed round. */
+/** Builds the API response of commands on a voting round: the view of the changed round. */
 @Component
 class RoundResponse implements ApiView<RoundContext, RoundView> {
 

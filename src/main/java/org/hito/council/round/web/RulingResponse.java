@@ -4,7 +4,7 @@ import org.hito.command.ApiView;
 import org.hito.council.round.RuleOnRecusal;
 import org.springframework.stereotype.Component;
 
-/** A ruling on a claim returns the changed round. */
+/** Builds the API response to the chair's ruling on a claimed conflict of interest: the view of the changed voting round. */
 @Component
 class RulingResponse implements ApiView<RuleOnRecusal.ClaimOnRound, RoundView> {
 

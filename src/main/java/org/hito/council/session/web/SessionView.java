@@ -111,7 +111,7 @@ public record SessionView(
     }
 
     /**
-     * A period in which somebody attended for a seat.
+     * A period in which a person attended for a seat.
      *
      * @param until null if they stayed to the end
      * @param remote the holder or substitute was online

@@ -11,8 +11,8 @@ import org.hito.creation.phase.process.ModelPhase;
 import org.springframework.stereotype.Component;
 
 /**
- * Submits the milestone; the item is the business key of the approval that follows.
- * If other steps come first, {@link DeferredSubmission} does it.
+ * The process step that submits a milestone to the council. The id of the resulting matter is the business key of the
+ * approval process. If the model has other steps before the vote, {@link DeferredSubmission} submits instead.
  */
 @Component
 class CompileDossierDelegate implements JavaDelegate {

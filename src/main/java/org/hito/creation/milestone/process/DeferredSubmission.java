@@ -21,8 +21,9 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
 /**
- * Submits a milestone when its vote opens, if the chamber has drawn steps between the end of the phase and the vote. The dossier then
- * includes those steps. Beans are looked up late, because the engine is created before them.
+ * Delays the submission of a milestone until its vote opens, if the chamber has added steps of its own to the BPMN model
+ * between the end of the phase and the vote. The dossier then includes those steps. Beans are looked up late, because the
+ * engine is created before them.
  */
 @Component
 class DeferredSubmission extends AbstractProcessEnginePlugin {

@@ -18,7 +18,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Shows the council's latest remarks and the dossier so far beside a task of a phase. */
+/** Fills the side panel of a phase's task pages with the council's latest remarks and the answers given so far. */
 @Component
 class PhaseAside implements TaskAside {
 

@@ -6,7 +6,10 @@ import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.hito.creation.milestone.ReopenMilestone;
 import org.springframework.stereotype.Component;
 
-/** Puts the milestone before the council again; the item is the business key of the approval that follows. */
+/**
+ * The process step that puts a milestone before the council again. The id of the resulting matter is the business key of the
+ * approval process.
+ */
 @Component
 class ReopenMilestoneDelegate implements JavaDelegate {
 

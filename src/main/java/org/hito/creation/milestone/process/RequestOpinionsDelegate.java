@@ -8,7 +8,10 @@ import org.hito.creation.milestone.RequestOpinions;
 import org.hito.creation.phase.process.ModelPhase;
 import org.springframework.stereotype.Component;
 
-/** Asks the advisory council; the request is the business key of the consultation that follows. */
+/**
+ * The process step that asks the advisory council for opinions. The request's id is the business key of the consultation
+ * process.
+ */
 @Component
 class RequestOpinionsDelegate implements JavaDelegate {
 

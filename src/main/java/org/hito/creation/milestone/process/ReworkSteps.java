@@ -8,7 +8,7 @@ import org.hito.creation.phase.process.ModelPhase;
 import org.hito.workflow.engine.ModelBean;
 import org.springframework.stereotype.Component;
 
-/** Supplies the process with the forms of the steps that the director reopened for the next submission. */
+/** Gives the BPMN process the forms of the steps that the director chose to redo after the council sent a milestone back. */
 @Component("reworkSteps")
 public class ReworkSteps implements ModelBean {
 

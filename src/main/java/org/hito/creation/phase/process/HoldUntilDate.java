@@ -9,7 +9,7 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.workflow.engine.ModelBean;
 import org.springframework.stereotype.Component;
 
-/** Supplies the timer date on which a hold ends automatically. */
+/** Gives the BPMN timer the date on which a paused ("on hold") initiative resumes automatically. */
 @Component("holdUntilDate")
 public class HoldUntilDate implements ModelBean {
 

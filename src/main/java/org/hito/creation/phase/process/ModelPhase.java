@@ -5,7 +5,7 @@ import org.camunda.bpm.engine.impl.persistence.entity.ExecutionEntity;
 import org.hito.creation.phase.PhaseModels;
 import org.hito.initiative.Phase;
 
-/** Determines the phase from the process definition of an execution. */
+/** Determines which phase of an initiative a Camunda execution belongs to, from its process definition. */
 public final class ModelPhase {
 
     private ModelPhase() {}

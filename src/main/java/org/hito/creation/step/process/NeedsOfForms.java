@@ -9,7 +9,7 @@ import org.hito.initiative.NeedsReported.Need;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
 
-/** Publishes the needs of firms that the phase forms list. */
+/** Publishes a {@link NeedsReported} event with the firms' needs and bottlenecks that were entered in a phase's form. */
 @Component
 class NeedsOfForms {
 

@@ -9,7 +9,7 @@ import org.springdoc.core.annotations.ParameterObject;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The report's achievements as JSON. */
+/** The REST endpoint for what firms gained from initiatives: sales, joint purchases and services. */
 @RestController
 class AchievementApi {
 

@@ -15,7 +15,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Searches the directory. */
+/** The REST endpoints that search the business directory of what participating firms offer and seek. */
 @RestController
 class DirectoryApi {
 

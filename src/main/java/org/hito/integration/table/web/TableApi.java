@@ -36,7 +36,10 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Serves live tables. The files are also served outside {@code /api}, for the links on pages. */
+/**
+ * The REST endpoints that serve the live tables (data feeds for Excel and Power BI). The files are also served outside
+ * {@code /api}, for the links on pages.
+ */
 @RestController
 @SecurityRequirement(name = "bearer")
 @SecurityRequirement(name = "basic")

@@ -5,7 +5,7 @@ import org.hito.platform.MenuSection;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** The navigation link to the live tables. */
+/** The navigation link to the page of live tables (data feeds for Excel and Power BI). */
 @Configuration(proxyBeanMethods = false)
 class TableMenu {
 

@@ -48,7 +48,7 @@ class MigrationPages {
         this.commands = commands;
     }
 
-    /** The second path is requested when somebody changes the language while reading a rehearsal. */
+    /** The second path is requested when the user changes the language while reading a rehearsal. */
     @TodayOnly
     @GetMapping({"/initiatives/{id}/migration", "/initiatives/{id}/migration/rehearsal"})
     String show(@PathVariable String id, Model model) {

@@ -14,8 +14,8 @@ import org.hito.workflow.task.TaskSubjects;
 import org.springframework.stereotype.Component;
 
 /**
- * Assigns the task about an expiring backing to the initiative's director, names the backing and makes the task due on its
- * last day.
+ * Assigns the task about an expiring backing (a supporting policy, plan or government) to the initiative's director. The
+ * task names the backing and is due on its last day.
  */
 @Component
 class ExpiringBackingTasks implements TaskScopes, TaskSubjects {

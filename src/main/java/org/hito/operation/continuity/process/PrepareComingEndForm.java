@@ -1,4 +1,4 @@
 package org.hito.operation.continuity.process;
 
-/** How an initiative will continue after a backing ends. */
+/** The form for how an initiative will continue after a policy, plan or government that backs it ends. */
 record PrepareComingEndForm(String prepared) {}

@@ -7,7 +7,7 @@ import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 
-/** Stores the director's preparation for the end of a backing. */
+/** Stores the director's answer on how the initiative will continue after a policy, plan or government that backs it ends. */
 @Component
 class PrepareComingEndHandler implements FormHandler<PrepareComingEndForm> {
 

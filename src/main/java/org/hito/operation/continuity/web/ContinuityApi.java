@@ -9,7 +9,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The REST endpoint for an initiative's backings and their end dates. */
+/** The REST endpoint for the policies, plans and governments that back an initiative, and their end dates. */
 @RestController
 @RequestMapping("/api/initiatives/{id}/continuity")
 class ContinuityApi {

@@ -29,7 +29,10 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** The page of an initiative's backings, their end dates and the preparations for them. */
+/**
+ * The page of the policies, plans and governments that back an initiative, with their end dates and the preparations for
+ * them.
+ */
 @Controller
 @RequestMapping("/initiatives/{id}/continuity")
 class ContinuityPages {

@@ -14,7 +14,7 @@ import org.hito.workflow.task.TaskScope;
 import org.hito.workflow.task.TaskScopes;
 import org.springframework.stereotype.Component;
 
-/** Assigns founding tasks to the initiative's team. */
+/** Assigns the tasks that set up the advisory council, director and working groups to the initiative's team. */
 @Component
 class FoundingTasks implements TaskScopes {
 

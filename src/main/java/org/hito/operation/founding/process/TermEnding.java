@@ -8,7 +8,7 @@ import org.hito.operation.founding.Foundings;
 import org.hito.workflow.engine.ModelBean;
 import org.springframework.stereotype.Component;
 
-/** Gives the process model the date on which the task to renew a director's term opens. */
+/** Gives the BPMN process the date on which the task to renew a director's term of office opens. */
 @Component("termEnding")
 public class TermEnding implements ModelBean {
 

@@ -9,7 +9,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The REST endpoint for an initiative's founding progress. */
+/** The REST endpoint for an initiative's progress in setting up its advisory council, director and working groups. */
 @RestController
 @RequestMapping("/api/initiatives/{id}/founding")
 class FoundingApi {

@@ -11,7 +11,10 @@ import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 
-/** The page of an initiative's founding progress, with links to the remaining tasks. */
+/**
+ * The page of an initiative's progress in setting up its advisory council, director and working groups, with links to the
+ * remaining tasks.
+ */
 @Controller
 class FoundingPages {
 

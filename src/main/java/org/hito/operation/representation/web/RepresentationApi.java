@@ -14,7 +14,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The REST endpoints for representations before governments. */
+/** The REST endpoints for representations: issues that an initiative raises with a government for its firms. */
 @RestController
 class RepresentationApi {
 

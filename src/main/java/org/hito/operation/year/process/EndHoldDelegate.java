@@ -8,7 +8,7 @@ import org.hito.operation.year.OperatingYearRepository;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
 
-/** Publishes that the initiative's hold has reached its end date. */
+/** Publishes the event that an initiative's suspension (hold) has reached its end date. */
 @Component
 class EndHoldDelegate implements JavaDelegate {
 

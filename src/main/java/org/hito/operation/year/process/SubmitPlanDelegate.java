@@ -8,7 +8,10 @@ import org.hito.operation.year.YearSubmissions;
 import org.hito.workflow.region.ProgressReports;
 import org.springframework.stereotype.Component;
 
-/** Takes the reporting periods from the model and submits the plan. The item is the business key of the approval that follows. */
+/**
+ * Reads the number of reporting periods from the process model and submits the annual plan to the council. The id of the
+ * council's matter is the business key of the approval process that follows.
+ */
 @Component
 class SubmitPlanDelegate implements JavaDelegate {
 

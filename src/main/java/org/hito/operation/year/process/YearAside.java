@@ -18,7 +18,10 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Shows the council's latest remarks and a link to the years beside a year's task. */
+/**
+ * Supplies the content beside a task of an operating year, such as the council's latest remarks and a link to the
+ * initiative's years.
+ */
 @Component
 class YearAside implements TaskAside {
 

@@ -10,7 +10,7 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.workflow.engine.ModelBean;
 import org.springframework.stereotype.Component;
 
-/** Gives the process model the date on which the initiative's hold ends automatically. */
+/** Gives the BPMN process the date on which the initiative's suspension (hold) ends automatically. */
 @Component("yearHeldUntil")
 public class YearHeldUntil implements ModelBean {
 

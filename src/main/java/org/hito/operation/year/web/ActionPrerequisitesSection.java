@@ -10,7 +10,10 @@ import org.hito.results.start.StartingPoints;
 import org.springframework.stereotype.Component;
 import org.springframework.ui.Model;
 
-/** Adds to an action's page what the action waits for, what it starts from and what it is linked to. */
+/**
+ * Adds a section to a plan action's page: the actions that it waits for, its baseline and its owner's secret link for
+ * reporting progress.
+ */
 @Component
 class ActionPrerequisitesSection {
 

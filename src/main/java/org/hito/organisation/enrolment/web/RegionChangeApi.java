@@ -13,7 +13,10 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Lists the verdicts that the director can apply after a change of the region. */
+/**
+ * The REST endpoint that lists the firms whose eligibility has changed with the region's municipalities, for the director to
+ * apply.
+ */
 @RestController
 class RegionChangeApi {
 

@@ -8,7 +8,7 @@ import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 
-/** The closing report of a project, for those who see its work. */
+/** Serves the closing report of a project to users who may see the project's details. */
 @Controller
 class ClosingReportPages {
 

@@ -7,7 +7,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The REST endpoint that reads a submitted project sheet. */
+/** The REST endpoint that returns a project sheet: the frozen description of a project that was submitted to a council. */
 @RestController
 class SheetApi {
 

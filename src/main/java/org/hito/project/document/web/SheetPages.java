@@ -7,7 +7,7 @@ import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 
-/** The page that shows a submitted project sheet. */
+/** The page that shows a project sheet: the frozen description of a project that was submitted to a council. */
 @Controller
 class SheetPages {
 

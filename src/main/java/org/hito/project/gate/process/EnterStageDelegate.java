@@ -8,7 +8,10 @@ import org.hito.project.register.Gate;
 import org.hito.project.register.process.ProjectKey;
 import org.springframework.stereotype.Component;
 
-/** Enters the stage whose gate the calling model names, and sets the work that the stage asks for. */
+/**
+ * Moves the project to the stage of the gate in the process variable {@code gate}, and sets the variable {@code work} to the
+ * kind of work that is due there.
+ */
 @Component
 class EnterStageDelegate implements JavaDelegate {
 

@@ -17,7 +17,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Shows a link to the project and its earlier gate decisions beside each of its tasks. */
+/** Supplies the side panel of a project's task pages: a link to the project and its earlier gate decisions. */
 @Component
 class ProjectAside implements TaskAside {
 

@@ -27,8 +27,8 @@ import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.multipart.MultipartFile;
 
 /**
- * The REST endpoints for an initiative's business base. Its readers may read it, and its director and professionals may
- * upload extracts.
+ * The REST endpoints for an initiative's business base: all firms of its cluster, counted from the mercantile register. The
+ * initiative's readers may read it, and its director and professionals may upload extracts.
  */
 @RestController
 class BusinessBaseApi {

@@ -33,7 +33,10 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.multipart.MultipartFile;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** The pages that show the business base and upload extracts. */
+/**
+ * The pages that show an initiative's business base (all firms of its cluster) and upload extracts of the mercantile
+ * register.
+ */
 @Controller
 class BusinessBasePages {
 

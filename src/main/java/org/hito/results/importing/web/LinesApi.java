@@ -42,7 +42,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.multipart.MultipartFile;
 
-/** Previews the measurements in a file or a text. Nothing is stored. */
+/** The REST endpoints that preview the measurements in an uploaded file or a text. Nothing is stored. */
 @RestController
 @RequestMapping("/api/initiatives/{id}/measurements")
 class LinesApi {

@@ -45,7 +45,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.multipart.MultipartFile;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** The upload, preview and confirmation of measurements. */
+/** The pages that upload, preview and confirm an import of measurements. */
 @Controller
 @RequestMapping("/initiatives/{id}/results/lines")
 class LinesPages {

@@ -12,7 +12,7 @@ import org.hito.spreadsheet.value.ValueText;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value on the preview page, printed so that it cannot be misread.
+ * One row of the preview page of a measurement import, formatted so that its value cannot be misread.
  *
  * @param address of its cell, such as C7
  */

@@ -10,7 +10,10 @@ import org.hito.spreadsheet.file.SheetReader;
 import org.springframework.stereotype.Component;
 import org.springframework.web.filter.OncePerRequestFilter;
 
-/** A parsed file stays in memory until the response is written, so its memory is reserved for as long. */
+/**
+ * A servlet filter that keeps the memory of a parsed spreadsheet reserved until the response is written, because the data
+ * stay in memory that long.
+ */
 @Component
 class ParsingMemoryFilter extends OncePerRequestFilter {
 

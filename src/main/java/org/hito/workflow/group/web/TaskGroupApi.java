@@ -12,7 +12,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Reads the chamber's groups. */
+/** The REST endpoints that read the user groups to which the chamber can assign tasks. */
 @RestController
 class TaskGroupApi {
 

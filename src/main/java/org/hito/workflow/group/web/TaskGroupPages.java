@@ -12,7 +12,7 @@ import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 
-/** Shows the chamber's groups. */
+/** The pages that show the user groups to which the chamber can assign tasks. */
 @Controller
 class TaskGroupPages {
 

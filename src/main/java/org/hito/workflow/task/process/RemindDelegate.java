@@ -5,7 +5,7 @@ import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.hito.workflow.task.Reminders;
 import org.springframework.stereotype.Component;
 
-/** The standard reminder task. */
+/** The service task with which any process model can send a reminder. */
 @Component
 class RemindDelegate implements JavaDelegate {
 
