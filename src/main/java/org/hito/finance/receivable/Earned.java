@@ -1,4 +1,5 @@
 package org.hito.finance.receivable;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import java.math.BigDecimal;
 import org.hito.organisation.register.NormalisedNumbers;
@@ -10,6 +11,7 @@ import org.hito.organisation.register.NormalisedNumbers;
  * @param paid how much of it was paid
  * @param overdue how much is unpaid after its due date
  */
+@Schema(name = "Earned")
 public record Earned(String currency, BigDecimal charged, BigDecimal paid, BigDecimal overdue) {
 
     public Earned {

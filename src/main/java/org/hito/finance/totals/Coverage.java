@@ -1,4 +1,5 @@
 package org.hito.finance.totals;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -12,6 +13,7 @@ import org.hito.finance.contribution.ResourcePlan;
  *
  * @param missing the amount not yet pledged
  */
+@Schema(name = "Coverage")
 public record Coverage(
         BigDecimal needed,
         String currency,

@@ -1,4 +1,5 @@
 package org.hito.finance.totals;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import java.math.BigDecimal;
 import java.util.Collection;
@@ -9,6 +10,7 @@ import org.hito.organisation.register.NormalisedNumbers;
  * The promised, received and spent totals of contributions in one currency. {@link Contribution#pledged} defines what counts
  * as promised.
  */
+@Schema(name = "Sum")
 public record Sum(BigDecimal promised, BigDecimal received, BigDecimal spent) {
 
     static final Sum ZERO = new Sum(BigDecimal.ZERO, BigDecimal.ZERO, BigDecimal.ZERO);

@@ -1,10 +1,12 @@
 package org.hito.modelling.migration;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import java.util.List;
 import java.util.UUID;
 import org.hito.workflow.migration.MigrationChange;
 
 /** One initiative in a bulk migration. */
+@Schema(name = "BulkItem")
 public record BulkItem(UUID initiative, String name, State state, List<MigrationChange> changes) {
 
     public enum State {

@@ -1,4 +1,5 @@
 package org.hito.modelling.migration;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
@@ -7,6 +8,7 @@ import org.hito.platform.StateConflict;
  * How many initiatives of a bulk migration are in each {@link BulkItem.State state}. All are zero before the first rehearsal
  * (dry run).
  */
+@Schema(name = "BulkProgress")
 public record BulkProgress(int pending, int ready, int queued, int migrated, int blocked) {
 
     public int total() {

@@ -1,4 +1,5 @@
 package org.hito.organisation.activity;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import java.util.List;
 import java.util.UUID;
@@ -11,6 +12,7 @@ import org.hito.organisation.activity.OrganisationActivity.CiiuRevision;
  *
  * @param others separated by commas
  */
+@Schema(name = "Codes")
 public record Codes(CiiuRevision revision, String main, String others) {
 
     static Codes of(OrganisationActivity activity) {

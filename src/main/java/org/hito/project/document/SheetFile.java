@@ -1,4 +1,5 @@
 package org.hito.project.document;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import java.util.UUID;
 
@@ -9,6 +10,7 @@ import java.util.UUID;
  * @param size in bytes
  * @param sha256 hex
  */
+@Schema(name = "SheetFile")
 public record SheetFile(UUID id, String name, String use, long size, String sha256) {
 
     public String href() {

@@ -18,7 +18,7 @@ class SheetApi {
     }
 
     @GetMapping("/api/projects/{id}/sheets/{number}")
-    @Operation(summary = "Read a project sheet as it was submitted")
+    @Operation(operationId = "sheet_sheet", summary = "Read a project sheet as it was submitted")
     ReadSheet.Sheet sheet(@PathVariable String id, @PathVariable int number) {
         return read.of(Ids.of(id, "problem.project-not-found"), number);
     }

@@ -108,7 +108,7 @@ class LinesApi {
 
     @PostMapping(path = "/file", consumes = MediaType.MULTIPART_FORM_DATA_VALUE)
     @NotACommand(NotACommand.Reason.UPLOAD)
-    @Operation(summary = "Preview the measurements in a spreadsheet")
+    @Operation(operationId = "lines_file", summary = "Preview the measurements in a spreadsheet")
     LinesPreview file(
             @PathVariable String id,
             @RequestParam MultipartFile file,
@@ -129,7 +129,7 @@ class LinesApi {
 
     @PostMapping("/preview")
     @NotACommand(NotACommand.Reason.READ_ONLY)
-    @Operation(summary = "Preview the measurements in pasted text")
+    @Operation(operationId = "lines_look", summary = "Preview the measurements in pasted text")
     LinesPreview look(
             @PathVariable String id,
             @RequestBody RecordValidLines.RecordValidLinesRequest sent,
