@@ -28,26 +28,26 @@ final class CheckBackup {
     Outcome of(Path path) {
         try (BackupFile file = BackupFile.open(path)) {
             BackupManifest contents = file.contents();
-            AtomicReference<Verification> result = new AtomicReference<>();
+            AtomicReference<RestoredDataProblems> result = new AtomicReference<>();
             TemporaryDatabase.runIn(ConfiguredDatabase.data(settings), (database, folder) -> {
                 file.requireDiskSpaceForTrial(folder);
-                Verification verification = new Verification(new LoadBackup(database).onTrial(file));
+                RestoredDataProblems restoredDataProblems = new RestoredDataProblems(new LoadBackup(database).onTrial(file));
                 file.unpackCheckpoints(folder);
                 try (HikariDataSource source = RestoreBackup.source(database)) {
-                    verification.auditLog(new RestoredAuditLog(folder, source, null).broken());
-                    verification.records(source, folder, settings, it -> contents.sharesEvidence() && leftEmpty(it));
+                    restoredDataProblems.auditLog(new RestoredAuditLog(folder, source, null).broken());
+                    restoredDataProblems.records(source, folder, settings, it -> contents.sharesEvidence() && leftEmpty(it));
                 }
-                result.set(verification);
+                result.set(restoredDataProblems);
             });
-            Verification verification = Objects.requireNonNull(result.get());
-            return verification.passed()
+            RestoredDataProblems restoredDataProblems = Objects.requireNonNull(result.get());
+            return restoredDataProblems.passed()
                     ? new Outcome(
                             true,
                             "%s can be restored: %d rows. Its audit log matches its checkpoints, and its records and evidence files match the audit log."
                                     .formatted(path, contents.rows()))
                     : new Outcome(
                             false,
-                            "%s can be restored, but its data have problems:%s".formatted(path, verification.list()));
+                            "%s can be restored, but its data have problems:%s".formatted(path, restoredDataProblems.list()));
         }
     }
 

@@ -46,10 +46,10 @@ final class RestoreBackup {
                 if (!DemoByDefault.hasExternalDatabase(settings)) {
                     file.requireDiskSpace(folder);
                 }
-                Verification verification = new Verification(new LoadBackup(database).from(file));
+                RestoredDataProblems restoredDataProblems = new RestoredDataProblems(new LoadBackup(database).from(file));
                 file.unpackCheckpoints(folder);
                 file.unpackErasures(ConfiguredDatabase.data(settings));
-                result.set(verifyAndRecord(file.contents(), verification, database, folder));
+                result.set(verifyAndRecord(file.contents(), restoredDataProblems, database, folder));
             });
             Outcome outcome = Objects.requireNonNull(result.get());
             return Files.exists(former)
@@ -62,13 +62,13 @@ final class RestoreBackup {
     }
 
     private Outcome verifyAndRecord(
-            BackupManifest contents, Verification verification, OwnedDatabase database, Path folder) {
+            BackupManifest contents, RestoredDataProblems restoredDataProblems, OwnedDatabase database, Path folder) {
         try (HikariDataSource source = source(database)) {
             RestoredAuditLog auditLog = new RestoredAuditLog(folder, source, ConfiguredDatabase.data(settings));
-            verification.auditLog(auditLog.broken());
-            verification.records(source, folder, settings, difference -> false);
+            restoredDataProblems.auditLog(auditLog.broken());
+            restoredDataProblems.records(source, folder, settings, difference -> false);
             Lost lost = auditLog.tell(contents.at(), contents.checkpoint(), System.getProperty("user.name", ""), live);
-            return verification.passed()
+            return restoredDataProblems.passed()
                     ? new Outcome(
                             true,
                             "Everything is as it was at %s, with checkpoint %d: %d rows. The audit log, records and evidence files are verified.\n%s"
@@ -76,7 +76,7 @@ final class RestoreBackup {
                     : new Outcome(
                             false,
                             "The backup of %s was restored (%d rows), but its data have problems. Restore another backup, or inform the auditors:%s\n%s"
-                                    .formatted(contents.at(), contents.rows(), verification.list(), describe(lost)));
+                                    .formatted(contents.at(), contents.rows(), restoredDataProblems.list(), describe(lost)));
         }
     }
 

@@ -87,15 +87,15 @@ public class CommunityDataExport {
     /** Returns the export that is ready or in progress. */
     public Optional<Prepared> prepared() {
         people.require(Role.ADMINISTRATOR);
-        Prepared there = prepared.get();
-        if (there != null
-                && there.state() != State.MAKING
-                && there.since().isBefore(clock.instant().minus(KEPT))) {
-            drop(there);
+        Prepared existing = prepared.get();
+        if (existing != null
+                && existing.state() != State.MAKING
+                && existing.since().isBefore(clock.instant().minus(KEPT))) {
+            drop(existing);
             return Optional.empty();
         }
-        if (there != null && there.state() == State.MADE) {
-            outdateIfErased(there);
+        if (existing != null && existing.state() == State.MADE) {
+            outdateIfErased(existing);
         }
         return Optional.ofNullable(prepared.get());
     }
@@ -124,25 +124,25 @@ public class CommunityDataExport {
     }
 
     /** Another instance may have erased data. */
-    private void outdateIfErased(Prepared there) {
-        if (erasures.last() != there.erased()) {
-            outdate(there);
+    private void outdateIfErased(Prepared existing) {
+        if (erasures.last() != existing.erased()) {
+            outdate(existing);
         }
     }
 
     /** An export prepared earlier still contains the erased data. */
     @TransactionalEventListener
     void outdate(DataErased erased) {
-        Prepared there = prepared.get();
-        if (there != null) {
-            outdate(there);
+        Prepared existing = prepared.get();
+        if (existing != null) {
+            outdate(existing);
         }
     }
 
-    private void outdate(Prepared there) {
-        if (there.state() == State.MADE
-                && prepared.compareAndSet(there, Prepared.without(State.OUTDATED, 0, there.since()))) {
-            delete(there);
+    private void outdate(Prepared existing) {
+        if (existing.state() == State.MADE
+                && prepared.compareAndSet(existing, Prepared.without(State.OUTDATED, 0, existing.since()))) {
+            delete(existing);
         }
     }
 
@@ -187,18 +187,18 @@ public class CommunityDataExport {
         transaction.executeWithoutResult(status -> auditLog.record(AuditEntry.of(AuditStream.SYSTEM, event)));
     }
 
-    private void drop(Prepared there) {
-        if (prepared.compareAndSet(there, null)) {
-            delete(there);
+    private void drop(Prepared existing) {
+        if (prepared.compareAndSet(existing, null)) {
+            delete(existing);
         }
     }
 
-    private static void delete(Prepared there) {
-        if (there.file() != null) {
+    private static void delete(Prepared existing) {
+        if (existing.file() != null) {
             try {
-                Files.deleteIfExists(there.file());
+                Files.deleteIfExists(existing.file());
             } catch (IOException stays) {
-                LOG.warn("{} stays until the application ends", there.file(), stays);
+                LOG.warn("{} stays until the application ends", existing.file(), stays);
             }
         }
     }
@@ -206,9 +206,9 @@ public class CommunityDataExport {
     @PreDestroy
     void stop() {
         writer.shutdownNow();
-        Prepared there = prepared.get();
-        if (there != null) {
-            delete(there);
+        Prepared existing = prepared.get();
+        if (existing != null) {
+            delete(existing);
         }
     }
 }

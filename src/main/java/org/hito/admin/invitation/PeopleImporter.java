@@ -22,10 +22,10 @@ public class PeopleImporter implements Importer {
 
     private final Imports imports;
     private final PeopleSchema schema;
-    private final ListCheck check;
+    private final InvitationListValidator check;
     private final People people;
 
-    PeopleImporter(Imports imports, PeopleSchema schema, ListCheck check, People people) {
+    PeopleImporter(Imports imports, PeopleSchema schema, InvitationListValidator check, People people) {
         this.imports = imports;
         this.schema = schema;
         this.check = check;

@@ -91,13 +91,13 @@ class PeopleSchema implements ImportSchema {
                 keys.set(column, null);
             }
         }
-        AddressColumns.correct(sheet, keys);
+        EmailColumnDetector.correct(sheet, keys);
         return keys;
     }
 
     @Override
     public List<ColumnChoice> columnChoices(ImportTarget target, Sheet sheet, List<@Nullable String> proposed) {
-        return List.of(AddressColumns.choice(sheet, proposed));
+        return List.of(EmailColumnDetector.choice(sheet, proposed));
     }
 
     /** Further columns of a field are read if they hold addresses, or if one heading is merged across them. */

@@ -65,9 +65,9 @@ record PersonRow(MappedSheet sheet, Sheet.Line line) {
     }
 
     /** Whether a name consists of these words and others. */
-    static boolean includes(String name, String words) {
+    static boolean includes(String name, String searchText) {
         String whole = " " + NameNormaliser.of(name) + " ";
-        String part = " " + NameNormaliser.of(words) + " ";
+        String part = " " + NameNormaliser.of(searchText) + " ";
         return whole.length() > part.length() && whole.contains(part);
     }
 

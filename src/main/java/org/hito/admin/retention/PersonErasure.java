@@ -14,11 +14,11 @@ import org.springframework.stereotype.Component;
 public class PersonErasure {
 
     private final Erasure erasure;
-    private final ErasureHistory standing;
+    private final ErasureHistory erasureHistory;
     private final People people;
 
-    PersonErasure(Erasure erasure, ErasureHistory standing, People people) {
-        this.standing = standing;
+    PersonErasure(Erasure erasure, ErasureHistory erasureHistory, People people) {
+        this.erasureHistory = erasureHistory;
         this.erasure = erasure;
         this.people = people;
     }
@@ -36,7 +36,7 @@ public class PersonErasure {
     public Optional<Long> erasureEntry(UUID id) {
         return erasure.isLeft(AccountsToErase.KIND, person(id).id())
                 ? Optional.empty()
-                : standing.inAuditLog().stream()
+                : erasureHistory.inAuditLog().stream()
                         .filter(it -> it.id().equals(id))
                         .map(ErasureHistory.ErasureEntry::entry)
                         .findFirst();

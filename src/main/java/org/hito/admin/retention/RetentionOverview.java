@@ -64,10 +64,10 @@ public class RetentionOverview {
     }
 
     /** Searches people by name or address, as given in an erasure request. Only users who may erase data can search. */
-    public List<PersonMatch> search(String words) {
+    public List<PersonMatch> search(String searchText) {
         people.require(Role.ADMINISTRATOR);
-        String pattern = "%" + words.strip().replaceAll("[\\\\%_]", "\\\\$0") + "%";
-        return words.isBlank()
+        String pattern = "%" + searchText.strip().replaceAll("[\\\\%_]", "\\\\$0") + "%";
+        return searchText.isBlank()
                 ? List.of()
                 : erasable.stream()
                         .flatMap(it -> it.search(pattern, MOST).stream())

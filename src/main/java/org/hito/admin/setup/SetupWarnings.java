@@ -30,7 +30,7 @@ public class SetupWarnings implements PendingActions {
     private static final Logger LOG = LoggerFactory.getLogger(SetupWarnings.class);
 
     private final UnknownSettings unknown;
-    private final DataSafety safety;
+    private final BackupSetupCheck safety;
     private final CheckpointCopies copies;
     private final RoleRuleProblems rules;
     private final People people;
@@ -41,7 +41,7 @@ public class SetupWarnings implements PendingActions {
 
     SetupWarnings(
             UnknownSettings unknown,
-            DataSafety safety,
+            BackupSetupCheck safety,
             CheckpointCopies copies,
             RoleRuleProblems rules,
             People people,

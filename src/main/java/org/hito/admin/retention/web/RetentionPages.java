@@ -103,9 +103,9 @@ class RetentionPages {
     @GetMapping("/people/{id}/erasure")
     String person(@PathVariable String id, @RequestParam(defaultValue = "false") boolean whole, Model model) {
         UUID person = of(id);
-        Optional<Long> told = erasure.erasureEntry(person);
-        if (told.isPresent()) {
-            return PAGE + "#erasure-" + told.get();
+        Optional<Long> erasureEntry = erasure.erasureEntry(person);
+        if (erasureEntry.isPresent()) {
+            return PAGE + "#erasure-" + erasureEntry.get();
         }
         PersonView view = erasure.person(person);
         Optional<ProblemException> hindrance =

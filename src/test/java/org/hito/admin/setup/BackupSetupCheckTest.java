@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.convert.ApplicationConversionService;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
-class DataSafetyTest {
+class BackupSetupCheckTest {
 
     @ParameterizedTest
     @CsvSource(
@@ -31,9 +31,9 @@ class DataSafetyTest {
                 .withInitializer(it ->
                         it.getBeanFactory().setConversionService(ApplicationConversionService.getSharedInstance()))
                 .withPropertyValues(settings.split(" "))
-                .withUserConfiguration(DemoProfile.class, DataSafety.class)
+                .withUserConfiguration(DemoProfile.class, BackupSetupCheck.class)
                 .run(context -> {
-                    List<String> kinds = context.getBean(DataSafety.class).warnings().stream()
+                    List<String> kinds = context.getBean(BackupSetupCheck.class).warnings().stream()
                             .map(Warning::kind)
                             .toList();
                     assertThat(String.join(" ", kinds)).isEqualTo(expected);

@@ -36,7 +36,7 @@ import org.springframework.stereotype.Component;
 
 /** Validates each person on an uploaded list, and finds those who already have an account. */
 @Component
-class ListCheck {
+class InvitationListValidator {
 
     private static final int EXAMPLES = 3;
 
@@ -45,7 +45,7 @@ class ListCheck {
     private final Vocabulary<Role> roleWords;
     private final InvitationRules invitations;
 
-    ListCheck(PersonRules rules, MessageSource texts, InvitationRules invitations) {
+    InvitationListValidator(PersonRules rules, MessageSource texts, InvitationRules invitations) {
         this.rules = rules;
         this.texts = texts;
         this.roleWords = Vocabulary.of(texts, Role.class);
@@ -61,8 +61,8 @@ class ListCheck {
         Predicate<ListedPerson> known = it -> it.email().isEmpty()
                 ? names.contains(NameNormaliser.of(it.displayName()))
                 : here.contains(it.email().toLowerCase(Locale.ROOT));
-        ListSeats seats =
-                new ListSeats(sheet.has(PersonField.SEAT.name()) ? invitations.vacantSeats() : List.of(), texts);
+        VacantSeatMatcher seats =
+                new VacantSeatMatcher(sheet.has(PersonField.SEAT.name()) ? invitations.vacantSeats() : List.of(), texts);
         Map<Integer, String> namedSeats =
                 rows(sheet).collect(Collectors.toMap(it -> it.line().number(), PersonRow::seat));
         List<ListedPerson> fresh = all.stream()
@@ -86,7 +86,7 @@ class ListCheck {
                         .filter(it -> it.kind() == IgnoredPart.Kind.TOTAL)
                         .map(it -> new SkippedTotalRow(it.line(), it.words()))
                         .toList(),
-                ProblemGroup.of(wrong.stream().flatMap(ListCheck::occurrences)),
+                ProblemGroup.of(wrong.stream().flatMap(InvitationListValidator::occurrences)),
                 warnings(upload.mapping(), knownLines));
     }
 
@@ -151,7 +151,7 @@ class ListCheck {
         return new ListedPerson(number, name, email, roles, check.errors(), null);
     }
 
-    private ListedPerson withSeat(ListedPerson person, String named, ListSeats seats) {
+    private ListedPerson withSeat(ListedPerson person, String named, VacantSeatMatcher seats) {
         if (named.isEmpty()) {
             return person;
         }

@@ -12,12 +12,12 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 
 /** Matches the council seats named in an uploaded list of people with the vacant seats. Each seat is assigned only once. */
-final class ListSeats {
+final class VacantSeatMatcher {
 
     private final List<SeatsToFill.VacantSeat> vacant;
     private final MessageSource texts;
 
-    ListSeats(List<SeatsToFill.VacantSeat> vacant, MessageSource texts) {
+    VacantSeatMatcher(List<SeatsToFill.VacantSeat> vacant, MessageSource texts) {
         this.vacant = vacant.stream().filter(it -> it.needs() == null).collect(Collectors.toCollection(ArrayList::new));
         this.texts = texts;
     }

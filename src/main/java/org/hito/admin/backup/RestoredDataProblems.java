@@ -19,15 +19,15 @@ import org.springframework.jdbc.core.JdbcTemplate;
  * The problems found in restored data, one sentence each. The sentences name locations and never values, because
  * administrators read them too.
  */
-final class Verification {
+final class RestoredDataProblems {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Verification.class);
+    private static final Logger LOG = LoggerFactory.getLogger(RestoredDataProblems.class);
     private static final int LISTED = 20;
 
     private final List<String> problems;
 
     /** @param ofFiles what loading the backup has found */
-    Verification(List<String> ofFiles) {
+    RestoredDataProblems(List<String> ofFiles) {
         this.problems = new ArrayList<>(ofFiles);
     }
 
@@ -59,7 +59,7 @@ final class Verification {
             RecordComparison.differences(database, data, settings).stream()
                     .filter(it -> started || it.seq() > 0)
                     .filter(expected.negate())
-                    .map(Verification::sentence)
+                    .map(RestoredDataProblems::sentence)
                     .forEach(problems::add);
         } catch (RuntimeException e) {
             // a restore after a disaster must deliver the data even if this comparison fails

@@ -12,13 +12,13 @@ import org.jspecify.annotations.Nullable;
  * Finds the email column of an uploaded spreadsheet by looking at its cells. The heading is not enough: the export of an
  * online form can have an email column that only says "anonymous".
  */
-final class AddressColumns {
+final class EmailColumnDetector {
 
     private static final String EMAIL = PersonField.EMAIL.name();
     private static final Pattern HEADING = Pattern.compile("(?iu)correo|mail");
     private static final Pattern ADDRESS = Pattern.compile("[^\\s@()]+@[^\\s@()]+");
 
-    private AddressColumns() {}
+    private EmailColumnDetector() {}
 
     /** If the recognised columns have no address at all, another column of addresses takes their place. */
     static void correct(Sheet sheet, List<@Nullable String> keys) {

@@ -13,12 +13,12 @@ import org.springframework.stereotype.Component;
  * server.
  */
 @Component
-class DataSafety {
+class BackupSetupCheck {
 
     private final List<Warning> warnings = new ArrayList<>();
 
     /** @param externalBackup the operator says that another instance or another tool makes the backups */
-    DataSafety(
+    BackupSetupCheck(
             DemoProfile demo,
             @Value("${hito.backup.folder:}") String backupFolder,
             @Value("${hito.backup.external:false}") boolean externalBackup,
