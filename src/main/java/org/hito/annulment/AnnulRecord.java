@@ -19,14 +19,14 @@ import org.hito.platform.Permission;
         summary = "Annul a record that was entered by mistake, with reasons",
         page = "/records/{type}/{id}/annul",
         customPage = true)
-public class AnnulRecord implements InputCommand<AnyRecord, ReasonRequest, AnnulmentResult> {
+public class AnnulRecord implements InputCommand<AnnullableRecord, ReasonRequest, AnnulmentResult> {
 
-    private final AnyRecords records;
+    private final AnnullableRecordLoader records;
     private final Annulments annulments;
     private final CurrentUser currentUser;
     private final Clock clock;
 
-    AnnulRecord(AnyRecords records, Annulments annulments, CurrentUser currentUser, Clock clock) {
+    AnnulRecord(AnnullableRecordLoader records, Annulments annulments, CurrentUser currentUser, Clock clock) {
         this.records = records;
         this.annulments = annulments;
         this.currentUser = currentUser;
@@ -34,12 +34,12 @@ public class AnnulRecord implements InputCommand<AnyRecord, ReasonRequest, Annul
     }
 
     @Override
-    public Permission permission(AnyRecord record) {
+    public Permission permission(AnnullableRecord record) {
         return records.permission(record);
     }
 
     @Override
-    public AnnulmentResult execute(AnyRecord subject, ReasonRequest input, InputCheck check) {
+    public AnnulmentResult execute(AnnullableRecord subject, ReasonRequest input, InputCheck check) {
         String grounds = check.grounds(input.grounds());
         check.validate();
         Optional<UUID> item = subject.askCouncil(grounds);

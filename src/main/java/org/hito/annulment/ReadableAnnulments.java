@@ -9,9 +9,9 @@ import org.springframework.stereotype.Component;
 class ReadableAnnulments implements AnnulledRecords {
 
     private final Annulments annulments;
-    private final AnyRecords records;
+    private final AnnullableRecordLoader records;
 
-    ReadableAnnulments(Annulments annulments, AnyRecords records) {
+    ReadableAnnulments(Annulments annulments, AnnullableRecordLoader records) {
         this.annulments = annulments;
         this.records = records;
     }

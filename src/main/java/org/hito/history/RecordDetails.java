@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.annulment.Annulment;
 import org.hito.annulment.Annulments;
-import org.hito.annulment.AnyRecord;
-import org.hito.annulment.AnyRecords;
+import org.hito.annulment.AnnullableRecord;
+import org.hito.annulment.AnnullableRecordLoader;
 import org.hito.audit.ChangeLog;
 import org.hito.audit.History;
 import org.hito.audit.HistoryEntry;
@@ -30,7 +30,7 @@ public class RecordDetails {
 
     private static final int MAX_CHANGES = 100;
 
-    private final AnyRecords records;
+    private final AnnullableRecordLoader records;
     private final CorrectRecord correction;
     private final History history;
     private final InitiativeHistory sentences;
@@ -41,7 +41,7 @@ public class RecordDetails {
     private final RecordLookup lookup;
 
     RecordDetails(
-            AnyRecords records,
+            AnnullableRecordLoader records,
             CorrectRecord correction,
             History history,
             InitiativeHistory sentences,
@@ -62,7 +62,7 @@ public class RecordDetails {
     }
 
     /** Throws {@link NotFound} for those outside the team, because the reason may be confidential. */
-    public Optional<Annulment> annulment(AnyRecord record) {
+    public Optional<Annulment> annulment(AnnullableRecord record) {
         Optional<Annulment> found = annulments.find(record.type(), record.id());
         if (found.map(Annulment::initiative)
                 .filter(it -> !team.readsConfidential(it))
@@ -73,7 +73,7 @@ public class RecordDetails {
     }
 
     /** Empty if the record has no form. Not for an annulled record. */
-    public List<FormValue> values(AnyRecord record) {
+    public List<FormValue> values(AnnullableRecord record) {
         return correction
                 .stored(record)
                 .map(it -> reading.values(it.schema(), it.initial()))
@@ -81,7 +81,7 @@ public class RecordDetails {
     }
 
     /** The newest first. Empty if the type lists none, or the user is neither in the team, an auditor, nor able to correct the record. */
-    public Optional<List<Change>> changes(AnyRecord record) {
+    public Optional<List<Change>> changes(AnnullableRecord record) {
         return record.changes()
                 .filter(log -> readsChanges(record, log))
                 .map(log -> sentences.describe(history.of(log, MAX_CHANGES)).stream()
@@ -89,7 +89,7 @@ public class RecordDetails {
                         .toList());
     }
 
-    private boolean readsChanges(AnyRecord record, ChangeLog log) {
+    private boolean readsChanges(AnnullableRecord record, ChangeLog log) {
         return log.stream()
                 .initiative()
                 .map(team::readsConfidential)

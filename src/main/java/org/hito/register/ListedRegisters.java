@@ -1,7 +1,7 @@
 package org.hito.register;
 
 import java.util.UUID;
-import org.hito.annulment.AnyRecords;
+import org.hito.annulment.AnnullableRecordLoader;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.list.ListedRecords;
 import org.jspecify.annotations.Nullable;
@@ -11,10 +11,10 @@ import org.springframework.stereotype.Component;
 @Component
 class ListedRegisters implements ListedRecords {
 
-    private final AnyRecords records;
+    private final AnnullableRecordLoader records;
     private final TeamAccess team;
 
-    ListedRegisters(AnyRecords records, TeamAccess team) {
+    ListedRegisters(AnnullableRecordLoader records, TeamAccess team) {
         this.records = records;
         this.team = team;
     }

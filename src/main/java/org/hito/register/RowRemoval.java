@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
-import org.hito.annulment.AnyRecord;
-import org.hito.annulment.AnyRecords;
+import org.hito.annulment.AnnullableRecord;
+import org.hito.annulment.AnnullableRecordLoader;
 import org.hito.annulment.DependentRecords;
 import org.hito.annulment.DependentRecords.Dependent;
 import org.hito.audit.record.Amendments;
@@ -40,11 +40,11 @@ public class RowRemoval {
     private final Map<String, List<ForeignKey>> keys = new ConcurrentHashMap<>();
     private final JdbcClient jdbc;
     private final RecordTypes types;
-    private final AnyRecords records;
+    private final AnnullableRecordLoader records;
     private final Amendments amendments;
     private final MessageSource messages;
 
-    RowRemoval(JdbcClient jdbc, RecordTypes types, AnyRecords records, Amendments amendments, MessageSource messages) {
+    RowRemoval(JdbcClient jdbc, RecordTypes types, AnnullableRecordLoader records, Amendments amendments, MessageSource messages) {
         this.jdbc = jdbc;
         this.types = types;
         this.records = records;
@@ -151,12 +151,12 @@ public class RowRemoval {
 
     /** A record that can be annulled is named, if the user may read it. Of others, only the kind is given. */
     private Dependent dependent(String table, UUID id, StoredRow row) {
-        Optional<AnyRecord> readable = amendments.all().stream()
+        Optional<AnnullableRecord> readable = amendments.all().stream()
                 .filter(it -> it.records().table().equals(table))
                 .findFirst()
                 .flatMap(it -> records.find(it.records().name(), id));
         if (readable.isPresent()) {
-            AnyRecord record = readable.get();
+            AnnullableRecord record = readable.get();
             return new Dependent(
                     record.type(), id, label("record-type." + record.type()) + ": " + record.title(), record.path());
         }

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.annulment.Annullable;
 import org.hito.annulment.Annulments;
-import org.hito.annulment.AnyRecords;
+import org.hito.annulment.AnnullableRecordLoader;
 import org.hito.annulment.KeptRecord;
 import org.hito.audit.AuditEntry;
 import org.hito.platform.NotFound;
@@ -30,8 +30,8 @@ public class ImportAnnulment implements Annullable<ImportBatch> {
     private final ObjectProvider<ImportKind> kinds;
     private final ObjectProvider<ImportReversal> reversals;
     private final ObjectProvider<ImportApproval> approvals;
-    private final UnchangedRecords unchanged;
-    private final AnyRecords records;
+    private final ImportedRecordAnnuller unchanged;
+    private final AnnullableRecordLoader records;
     private final Annulments annulments;
     private final DateFormatter dateFormatter;
     private final MessageSource texts;
@@ -41,8 +41,8 @@ public class ImportAnnulment implements Annullable<ImportBatch> {
             ObjectProvider<ImportKind> kinds,
             ObjectProvider<ImportReversal> reversals,
             ObjectProvider<ImportApproval> approvals,
-            UnchangedRecords unchanged,
-            AnyRecords records,
+            ImportedRecordAnnuller unchanged,
+            AnnullableRecordLoader records,
             Annulments annulments,
             DateFormatter dateFormatter,
             MessageSource texts) {

@@ -8,7 +8,7 @@ import org.hito.annulment.Annullable;
 
 /**
  * Reverses the imported items of one type. A type needs such a bean if it replaces values, has no {@link Annullable}, or comes in such
- * numbers that it must be annulled in bulk. All others get {@link UnchangedRecords}.
+ * numbers that it must be annulled in bulk. All others get {@link ImportedRecordAnnuller}.
  */
 public interface ImportReversal {
 

@@ -3,7 +3,7 @@ package org.hito.annulment.web;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.stream.Stream;
-import org.hito.annulment.AnyRecords;
+import org.hito.annulment.AnnullableRecordLoader;
 import org.hito.audit.record.PagePath;
 import org.hito.platform.AsOfTime;
 import org.hito.platform.NotFound;
@@ -23,10 +23,10 @@ import org.springframework.web.servlet.view.RedirectView;
 @Order(Ordered.HIGHEST_PRECEDENCE)
 class AnnulledRecordRedirect implements HandlerExceptionResolver {
 
-    private final AnyRecords records;
+    private final AnnullableRecordLoader records;
     private final ObjectProvider<AnnulledRecords> annulled;
 
-    AnnulledRecordRedirect(AnyRecords records, ObjectProvider<AnnulledRecords> annulled) {
+    AnnulledRecordRedirect(AnnullableRecordLoader records, ObjectProvider<AnnulledRecords> annulled) {
         this.records = records;
         this.annulled = annulled;
     }

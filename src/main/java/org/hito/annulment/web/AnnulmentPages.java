@@ -5,8 +5,8 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.util.Map;
 import org.hito.annulment.AnnulRecord;
 import org.hito.annulment.AnnulmentResult;
-import org.hito.annulment.AnyRecord;
-import org.hito.annulment.AnyRecords;
+import org.hito.annulment.AnnullableRecord;
+import org.hito.annulment.AnnullableRecordLoader;
 import org.hito.annulment.DependentRecords;
 import org.hito.command.Commands;
 import org.hito.command.ReasonRequest;
@@ -29,10 +29,10 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 @RequestMapping("/records/{type}/{id}/annul")
 class AnnulmentPages {
 
-    private final AnyRecords records;
+    private final AnnullableRecordLoader records;
     private final Commands commands;
 
-    AnnulmentPages(AnyRecords records, Commands commands) {
+    AnnulmentPages(AnnullableRecordLoader records, Commands commands) {
         this.records = records;
         this.commands = commands;
     }
@@ -40,7 +40,7 @@ class AnnulmentPages {
     @GetMapping
     @TodayOnly
     String form(HttpServletRequest request, Model model) {
-        AnyRecord record = records.find(Target.of(request));
+        AnnullableRecord record = records.find(Target.of(request));
         records.permission(record).require();
         model.addAttribute("record", record);
         try {
@@ -60,7 +60,7 @@ class AnnulmentPages {
             RedirectAttributes flash) {
         Target target = Target.of(request);
         try {
-            AnyRecord record = records.find(target);
+            AnnullableRecord record = records.find(target);
             String list = record.list();
             AnnulmentResult result = commands.run(AnnulRecord.class, target, ReasonRequest.of(grounds));
             return result.councilItem() == null

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import org.hito.annulment.AnnulRecord;
 import org.hito.annulment.AnnulmentResult;
-import org.hito.annulment.AnyRecord;
-import org.hito.annulment.AnyRecords;
+import org.hito.annulment.AnnullableRecord;
+import org.hito.annulment.AnnullableRecordLoader;
 import org.hito.command.Commands;
 import org.hito.command.NotACommand;
 import org.hito.command.ReasonRequest;
@@ -36,12 +36,12 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 class BulkAnnulmentPages {
 
     /** @param problem why the record cannot be annulled, or null */
-    record Selected(AnyRecord record, @Nullable ProblemException problem) {}
+    record Selected(AnnullableRecord record, @Nullable ProblemException problem) {}
 
-    private final AnyRecords records;
+    private final AnnullableRecordLoader records;
     private final Commands commands;
 
-    BulkAnnulmentPages(AnyRecords records, Commands commands) {
+    BulkAnnulmentPages(AnnullableRecordLoader records, Commands commands) {
         this.records = records;
         this.commands = commands;
     }
@@ -64,10 +64,10 @@ class BulkAnnulmentPages {
             HttpServletResponse response,
             Model model,
             RedirectAttributes flash) {
-        List<AnyRecord> selected = selected(type, selection);
+        List<AnnullableRecord> selected = selected(type, selection);
         List<Selected> refused = new ArrayList<>();
         model.addAttribute("grounds", grounds);
-        for (AnyRecord record : selected) {
+        for (AnnullableRecord record : selected) {
             try {
                 AnnulmentResult result = commands.run(
                         AnnulRecord.class, Target.of(record.id()).with("type", type), ReasonRequest.of(grounds));
@@ -93,7 +93,7 @@ class BulkAnnulmentPages {
         return show(type, refused, selection, model);
     }
 
-    private List<AnyRecord> selected(String type, Selection selection) {
+    private List<AnnullableRecord> selected(String type, Selection selection) {
         return selection.ids().stream()
                 .map(id -> records.find(Target.NONE.with("type", type).with("id", id)))
                 .toList();

@@ -5,8 +5,8 @@ import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.hito.annulment.Annullable;
-import org.hito.annulment.AnyRecord;
-import org.hito.annulment.AnyRecords;
+import org.hito.annulment.AnnullableRecord;
+import org.hito.annulment.AnnullableRecordLoader;
 import org.hito.audit.record.PagePath;
 import org.hito.platform.AsOfTime;
 import org.hito.platform.Ids;
@@ -22,9 +22,9 @@ public class RecordActions {
 
     private static final Pattern GENERIC = Pattern.compile("/records/([a-z-]+)/([^/]+)");
 
-    private final AnyRecords records;
+    private final AnnullableRecordLoader records;
 
-    RecordActions(AnyRecords records) {
+    RecordActions(AnnullableRecordLoader records) {
         this.records = records;
     }
 
@@ -52,7 +52,7 @@ public class RecordActions {
         return null;
     }
 
-    private @Nullable Links links(AnyRecord record, boolean changes) {
+    private @Nullable Links links(AnnullableRecord record, boolean changes) {
         boolean permitted = records.permission(record).isGranted();
         return permitted || changes
                 ? new Links(

@@ -4,7 +4,7 @@ import io.swagger.v3.oas.annotations.Operation;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.hito.annulment.AnyRecords;
+import org.hito.annulment.AnnullableRecordLoader;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.RecordTypes;
 import org.jspecify.annotations.Nullable;
@@ -22,11 +22,11 @@ class RecordTypeApi {
 
     record RecordTypeList(List<RecordTypeJson> items) {}
 
-    private final AnyRecords records;
+    private final AnnullableRecordLoader records;
     private final RecordTypes declared;
     private final MessageSource messages;
 
-    RecordTypeApi(AnyRecords records, RecordTypes declared, MessageSource messages) {
+    RecordTypeApi(AnnullableRecordLoader records, RecordTypes declared, MessageSource messages) {
         this.records = records;
         this.declared = declared;
         this.messages = messages;

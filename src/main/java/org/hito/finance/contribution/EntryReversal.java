@@ -7,7 +7,7 @@ import java.util.UUID;
 import org.hito.annulment.batch.ImportItem;
 import org.hito.annulment.batch.ImportReversal;
 import org.hito.annulment.batch.KeptReason;
-import org.hito.annulment.batch.UnchangedRecords;
+import org.hito.annulment.batch.ImportedRecordAnnuller;
 import org.hito.finance.ledger.LedgerEntry;
 import org.hito.finance.period.DirectorMoneyNotifier;
 import org.hito.spreadsheet.mapping.Message;
@@ -19,14 +19,14 @@ import org.springframework.stereotype.Component;
 @Component
 class EntryReversal implements ImportReversal {
 
-    private final UnchangedRecords unchanged;
+    private final ImportedRecordAnnuller unchanged;
     private final EntryCorrections entries;
     private final DirectorMoneyNotifier director;
     private final ImportProgress progress;
     private final MessageSource texts;
 
     EntryReversal(
-            UnchangedRecords unchanged,
+            ImportedRecordAnnuller unchanged,
             EntryCorrections entries,
             DirectorMoneyNotifier director,
             ImportProgress progress,

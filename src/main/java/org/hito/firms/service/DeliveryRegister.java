@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
-import org.hito.annulment.AnyRecords;
+import org.hito.annulment.AnnullableRecordLoader;
 import org.hito.annulment.DependentRecords;
 import org.hito.finance.period.DirectorMoneyNotifier;
 import org.hito.finance.period.MoneyChanges;
@@ -44,7 +44,7 @@ class DeliveryRegister {
     private final Participation participation;
     private final MoneyChanges money;
     private final DirectorMoneyNotifier director;
-    private final AnyRecords records;
+    private final AnnullableRecordLoader records;
     private final TeamAccess team;
     private final CommunityCalendar calendar;
 
@@ -56,7 +56,7 @@ class DeliveryRegister {
             Participation participation,
             MoneyChanges money,
             DirectorMoneyNotifier director,
-            AnyRecords records,
+            AnnullableRecordLoader records,
             TeamAccess team,
             CommunityCalendar calendar) {
         this.services = services;

@@ -3,8 +3,8 @@ package org.hito.history.web;
 import io.swagger.v3.oas.annotations.Operation;
 import java.util.UUID;
 import org.hito.annulment.Annulment;
-import org.hito.annulment.AnyRecord;
-import org.hito.annulment.AnyRecords;
+import org.hito.annulment.AnnullableRecord;
+import org.hito.annulment.AnnullableRecordLoader;
 import org.hito.command.Target;
 import org.hito.history.RecordDetails;
 import org.hito.platform.web.ApiSubject;
@@ -25,10 +25,10 @@ class RecordApi {
      */
     record AnyRecordJson(String type, UUID id, String title, String page, @Nullable Annulment annulment) {}
 
-    private final AnyRecords records;
+    private final AnnullableRecordLoader records;
     private final RecordDetails details;
 
-    RecordApi(AnyRecords records, RecordDetails details) {
+    RecordApi(AnnullableRecordLoader records, RecordDetails details) {
         this.records = records;
         this.details = details;
     }
@@ -36,7 +36,7 @@ class RecordApi {
     @GetMapping("/api/records/{type}/{id}")
     @Operation(operationId = "readRecord", summary = "Read the title of a record, and its annulment if it has one")
     AnyRecordJson one(@PathVariable String type, @PathVariable String id) {
-        AnyRecord record = records.find(Target.NONE.with("type", type).with("id", id));
+        AnnullableRecord record = records.find(Target.NONE.with("type", type).with("id", id));
         return new AnyRecordJson(
                 type,
                 record.id(),

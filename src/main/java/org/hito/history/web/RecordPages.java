@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.annulment.Annulment;
 import org.hito.annulment.Annulments;
-import org.hito.annulment.AnyRecord;
-import org.hito.annulment.AnyRecords;
+import org.hito.annulment.AnnullableRecord;
+import org.hito.annulment.AnnullableRecordLoader;
 import org.hito.command.Target;
 import org.hito.history.RecordDetails;
 import org.hito.initiative.InitiativeAccess;
@@ -26,16 +26,16 @@ import org.springframework.web.bind.annotation.RequestParam;
 @Controller
 class RecordPages {
 
-    record AnnulledRow(Annulment annulment, AnyRecord record) {}
+    record AnnulledRow(Annulment annulment, AnnullableRecord record) {}
 
-    private final AnyRecords records;
+    private final AnnullableRecordLoader records;
     private final Annulments annulments;
     private final RecordDetails details;
     private final InitiativeAccess access;
     private final InitiativeFrames frames;
 
     RecordPages(
-            AnyRecords records,
+            AnnullableRecordLoader records,
             Annulments annulments,
             RecordDetails details,
             InitiativeAccess access,
@@ -50,7 +50,7 @@ class RecordPages {
     @GetMapping("/records/{type}/{id}")
     @TodayOnly
     String one(HttpServletRequest request, Model model) {
-        AnyRecord record = records.find(Target.of(request));
+        AnnullableRecord record = records.find(Target.of(request));
         Optional<Annulment> annulment = details.annulment(record);
         model.addAttribute("record", record);
         model.addAttribute("annulment", annulment.orElse(null));

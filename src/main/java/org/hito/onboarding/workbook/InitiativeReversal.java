@@ -7,7 +7,7 @@ import java.util.UUID;
 import org.hito.annulment.batch.ImportItem;
 import org.hito.annulment.batch.ImportReversal;
 import org.hito.annulment.batch.KeptReason;
-import org.hito.annulment.batch.UnchangedRecords;
+import org.hito.annulment.batch.ImportedRecordAnnuller;
 import org.hito.operation.year.OperatingYearRepository;
 import org.hito.project.register.Projects;
 import org.hito.results.indicator.Indicators;
@@ -22,13 +22,13 @@ class InitiativeReversal implements ImportReversal {
 
     static final String TYPE = "initiative";
 
-    private final UnchangedRecords unchanged;
+    private final ImportedRecordAnnuller unchanged;
     private final Projects projects;
     private final Indicators indicators;
     private final OperatingYearRepository operatingYearRepository;
 
     InitiativeReversal(
-            UnchangedRecords unchanged,
+            ImportedRecordAnnuller unchanged,
             Projects projects,
             Indicators indicators,
             OperatingYearRepository operatingYearRepository) {

@@ -7,7 +7,7 @@ import java.util.UUID;
 import org.hito.annulment.batch.ImportItem;
 import org.hito.annulment.batch.ImportReversal;
 import org.hito.annulment.batch.KeptReason;
-import org.hito.annulment.batch.UnchangedRecords;
+import org.hito.annulment.batch.ImportedRecordAnnuller;
 import org.hito.organisation.register.Organisations;
 import org.springframework.stereotype.Component;
 
@@ -22,10 +22,10 @@ class NewOrganisationReversal implements ImportReversal {
 
     private static final String ANNULLABLE = "organisation";
 
-    private final UnchangedRecords unchanged;
+    private final ImportedRecordAnnuller unchanged;
     private final Organisations organisations;
 
-    NewOrganisationReversal(UnchangedRecords unchanged, Organisations organisations) {
+    NewOrganisationReversal(ImportedRecordAnnuller unchanged, Organisations organisations) {
         this.unchanged = unchanged;
         this.organisations = organisations;
     }

@@ -12,7 +12,7 @@ import java.util.UUID;
 import org.hito.annulment.batch.ImportItem;
 import org.hito.annulment.batch.ImportReversal;
 import org.hito.annulment.batch.KeptReason;
-import org.hito.annulment.batch.UnchangedRecords;
+import org.hito.annulment.batch.ImportedRecordAnnuller;
 import org.hito.form.FormSchema;
 import org.hito.platform.CommunityProfile;
 import org.hito.platform.DataController;
@@ -38,14 +38,14 @@ public class ImportedContacts implements ImportReversal {
     private final RecordContact recording;
     private final CommunityProfile community;
     private final ObjectProvider<TaskForms> forms;
-    private final UnchangedRecords unchanged;
+    private final ImportedRecordAnnuller unchanged;
     private final JdbcClient jdbc;
 
     ImportedContacts(
             RecordContact recording,
             CommunityProfile community,
             ObjectProvider<TaskForms> forms,
-            UnchangedRecords unchanged,
+            ImportedRecordAnnuller unchanged,
             JdbcClient jdbc) {
         this.recording = recording;
         this.community = community;

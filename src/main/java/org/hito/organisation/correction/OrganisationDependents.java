@@ -3,7 +3,7 @@ package org.hito.organisation.correction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import org.hito.annulment.AnyRecords;
+import org.hito.annulment.AnnullableRecordLoader;
 import org.hito.annulment.DependentRecords.Dependent;
 import org.hito.audit.record.Aspect.OrganisationColumn;
 import org.hito.audit.record.RecordType;
@@ -30,7 +30,7 @@ class OrganisationDependents {
 
     private final JdbcClient jdbc;
     private final RecordTypes types;
-    private final AnyRecords records;
+    private final AnnullableRecordLoader records;
     private final ObjectProvider<OrganisationUses> uses;
     private final TeamAccess team;
     private final MessageSource messages;
@@ -40,7 +40,7 @@ class OrganisationDependents {
     OrganisationDependents(
             JdbcClient jdbc,
             RecordTypes types,
-            AnyRecords records,
+            AnnullableRecordLoader records,
             ObjectProvider<OrganisationUses> uses,
             TeamAccess team,
             MessageSource messages,

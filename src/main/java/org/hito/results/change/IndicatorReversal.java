@@ -7,7 +7,7 @@ import java.util.UUID;
 import org.hito.annulment.batch.ImportItem;
 import org.hito.annulment.batch.ImportReversal;
 import org.hito.annulment.batch.KeptReason;
-import org.hito.annulment.batch.UnchangedRecords;
+import org.hito.annulment.batch.ImportedRecordAnnuller;
 import org.hito.audit.ChangeLog;
 import org.hito.audit.History;
 import org.hito.results.indicator.Indicator;
@@ -20,14 +20,14 @@ import org.springframework.stereotype.Component;
 @Component
 class IndicatorReversal implements ImportReversal {
 
-    private final UnchangedRecords unchanged;
+    private final ImportedRecordAnnuller unchanged;
     private final Indicators indicators;
     private final Measurements measurements;
     private final FirmValues firmValues;
     private final History history;
 
     IndicatorReversal(
-            UnchangedRecords unchanged,
+            ImportedRecordAnnuller unchanged,
             Indicators indicators,
             Measurements measurements,
             FirmValues firmValues,

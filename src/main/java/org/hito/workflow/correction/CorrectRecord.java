@@ -6,8 +6,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.annulment.Annullable;
-import org.hito.annulment.AnyRecord;
-import org.hito.annulment.AnyRecords;
+import org.hito.annulment.AnnullableRecord;
+import org.hito.annulment.AnnullableRecordLoader;
 import org.hito.audit.ChangeLog;
 import org.hito.command.CommandRoute;
 import org.hito.command.Edit;
@@ -36,8 +36,8 @@ import tools.jackson.databind.node.ObjectNode;
         page = "/records/{type}/{id}/correct",
         customPage = true)
 public class CorrectRecord
-        implements InputCommand<AnyRecord, CorrectRecord.RecordCorrection, CorrectRecord.CorrectedRecord>,
-                Edit<AnyRecord> {
+        implements InputCommand<AnnullableRecord, CorrectRecord.RecordCorrection, CorrectRecord.CorrectedRecord>,
+                Edit<AnnullableRecord> {
 
     /** @param data the fields to change, by the keys of the record's form. Null clears a field */
     public record RecordCorrection(@Nullable ObjectNode data, @Nullable String grounds) {}
@@ -88,37 +88,37 @@ public class CorrectRecord
 
     private static final String GROUNDS = "correctionGrounds";
 
-    private final AnyRecords records;
+    private final AnnullableRecordLoader records;
     private final FormCommands forms;
     private final MessageSource messages;
 
-    CorrectRecord(AnyRecords records, FormCommands forms, MessageSource messages) {
+    CorrectRecord(AnnullableRecordLoader records, FormCommands forms, MessageSource messages) {
         this.records = records;
         this.forms = forms;
         this.messages = messages;
     }
 
     @Override
-    public Permission permission(AnyRecord record) {
+    public Permission permission(AnnullableRecord record) {
         return records.permission(record)
                 .unless(!record.correctable(), () -> new StateConflict("problem.record-not-correctable"))
                 .and(record.correctionPermission());
     }
 
     /** Throws unless the current user may correct the record. */
-    public CorrectionForm form(AnyRecord subject) {
+    public CorrectionForm form(AnnullableRecord subject) {
         permission(subject).require();
         Stored<?> stored = subject.apply(Stored::of);
         return new CorrectionForm(askingGrounds(stored.form()), stored.initiative());
     }
 
     /** The record's form with its stored values, for any reader of the record. Empty if it cannot be corrected. */
-    public Optional<TaskForms.PreparedForm> stored(AnyRecord subject) {
+    public Optional<TaskForms.PreparedForm> stored(AnnullableRecord subject) {
         return subject.correctable() ? Optional.of(subject.apply(Stored::of).form()) : Optional.empty();
     }
 
     @Override
-    public @Nullable ChangeLog changes(AnyRecord subject) {
+    public @Nullable ChangeLog changes(AnnullableRecord subject) {
         return subject.changes().orElse(null);
     }
 
@@ -137,7 +137,7 @@ public class CorrectRecord
     }
 
     @Override
-    public CorrectedRecord execute(AnyRecord subject, RecordCorrection input, InputCheck check) {
+    public CorrectedRecord execute(AnnullableRecord subject, RecordCorrection input, InputCheck check) {
         String grounds = check.grounds(input.grounds());
         ObjectNode changes = Objects.requireNonNullElseGet(input.data(), JsonNodeFactory.instance::objectNode);
         if (changes.isEmpty()) {

@@ -2,8 +2,8 @@ package org.hito.workflow.correction.web;
 
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Map;
-import org.hito.annulment.AnyRecord;
-import org.hito.annulment.AnyRecords;
+import org.hito.annulment.AnnullableRecord;
+import org.hito.annulment.AnnullableRecordLoader;
 import org.hito.command.Commands;
 import org.hito.command.NotACommand;
 import org.hito.command.Redirect;
@@ -28,12 +28,12 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 @RequestMapping("/records/{type}/{id}/correct")
 class RecordCorrectionPages {
 
-    private final AnyRecords records;
+    private final AnnullableRecordLoader records;
     private final CorrectRecord correction;
     private final Commands commands;
     private final StartFormPage page;
 
-    RecordCorrectionPages(AnyRecords records, CorrectRecord correction, Commands commands, StartFormPage page) {
+    RecordCorrectionPages(AnnullableRecordLoader records, CorrectRecord correction, Commands commands, StartFormPage page) {
         this.records = records;
         this.correction = correction;
         this.commands = commands;
@@ -43,7 +43,7 @@ class RecordCorrectionPages {
     @GetMapping
     @TodayOnly
     String form(HttpServletRequest request, Model model) {
-        AnyRecord record = records.find(Target.of(request));
+        AnnullableRecord record = records.find(Target.of(request));
         CorrectionForm shown = correction.form(record);
         StartFormPage.editing(shown.form(), model);
         return page.blank(around(record, shown), shown.form(), model);
@@ -52,7 +52,7 @@ class RecordCorrectionPages {
     @PostMapping
     String correct(HttpServletRequest request, NativeWebRequest upload, Model model, RedirectAttributes flash) {
         Target target = Target.of(request);
-        AnyRecord record = records.find(target);
+        AnnullableRecord record = records.find(target);
         CorrectionForm shown = correction.form(record);
         StartFormPage.editing(shown.form(), model);
         return page.sent(around(record, shown), shown.form(), upload, model, data -> {
@@ -76,7 +76,7 @@ class RecordCorrectionPages {
         return ResponseEntity.noContent().build();
     }
 
-    private static PageLayout around(AnyRecord record, CorrectionForm shown) {
+    private static PageLayout around(AnnullableRecord record, CorrectionForm shown) {
         String path = "/records/%s/%s/correct".formatted(record.type(), record.id());
         return new PageLayout(
                         "correct.title",

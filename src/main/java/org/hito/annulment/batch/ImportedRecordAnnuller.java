@@ -8,8 +8,8 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import org.hito.annulment.Annulment;
 import org.hito.annulment.Annulments;
-import org.hito.annulment.AnyRecord;
-import org.hito.annulment.AnyRecords;
+import org.hito.annulment.AnnullableRecord;
+import org.hito.annulment.AnnullableRecordLoader;
 import org.hito.annulment.DependentRecords;
 import org.hito.audit.History;
 import org.hito.command.Target;
@@ -19,14 +19,14 @@ import org.springframework.stereotype.Component;
 
 /** Reverses imported records one by one with their ordinary annulment, unless they have been changed or used since. */
 @Component
-public class UnchangedRecords {
+public class ImportedRecordAnnuller {
 
-    private final AnyRecords records;
+    private final AnnullableRecordLoader records;
     private final Annulments annulments;
     private final History history;
     private final Savepoints savepoints;
 
-    UnchangedRecords(AnyRecords records, Annulments annulments, History history, Savepoints savepoints) {
+    ImportedRecordAnnuller(AnnullableRecordLoader records, Annulments annulments, History history, Savepoints savepoints) {
         this.records = records;
         this.annulments = annulments;
         this.history = history;
@@ -39,20 +39,20 @@ public class UnchangedRecords {
     }
 
     /** The same with another way to annul each record, such as one that sends no notification. */
-    public Map<UUID, KeptReason> annul(List<ImportItem> items, Consumer<AnyRecord> annulment) {
+    public Map<UUID, KeptReason> annul(List<ImportItem> items, Consumer<AnnullableRecord> annulment) {
         Map<UUID, KeptReason> kept = new HashMap<>();
         items.forEach(item -> annul(item, annulment).ifPresent(reason -> kept.put(item.record(), reason)));
         return kept;
     }
 
-    private Optional<KeptReason> annul(ImportItem item, Consumer<AnyRecord> annulment) {
+    private Optional<KeptReason> annul(ImportItem item, Consumer<AnnullableRecord> annulment) {
         Optional<Annulment> earlier = annulments.find(item.type(), item.record());
         if (earlier.isPresent()) {
             return isReplaced(earlier.get()) ? Optional.of(KeptReason.CHANGED) : Optional.empty();
         }
         try {
             return savepoints.run(() -> {
-                AnyRecord record = records.lock(Target.of(item.record()).with("type", item.type()));
+                AnnullableRecord record = records.lock(Target.of(item.record()).with("type", item.type()));
                 if (record.changes().filter(it -> !history.of(it, 1).isEmpty()).isPresent()) {
                     return Optional.of(KeptReason.CHANGED);
                 }

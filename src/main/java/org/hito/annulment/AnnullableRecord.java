@@ -9,7 +9,7 @@ import org.hito.platform.Permission;
  * Wraps a record of any type together with its {@link Annullable}, so that callers can show or annul it without knowing its
  * Java type.
  */
-public final class AnyRecord {
+public final class AnnullableRecord {
 
     /** Does something with a record whose Java type the caller does not know. */
     public interface Action<T> {
@@ -38,7 +38,7 @@ public final class AnyRecord {
     private final UUID id;
     private final Typed<?> typed;
 
-    <R> AnyRecord(UUID id, Annullable<R> type, R record) {
+    <R> AnnullableRecord(UUID id, Annullable<R> type, R record) {
         this.id = id;
         this.typed = new Typed<>(type, record);
     }
@@ -73,7 +73,7 @@ public final class AnyRecord {
     }
 
     public Optional<ChangeLog> changes() {
-        return apply(AnyRecord::changesOf);
+        return apply(AnnullableRecord::changesOf);
     }
 
     private static <R> Optional<ChangeLog> changesOf(Annullable<R> type, R record) {
@@ -84,7 +84,7 @@ public final class AnyRecord {
         return typed.type().correctable();
     }
 
-    /** What a correction needs in addition to {@link AnyRecords#permission}. */
+    /** What a correction needs in addition to {@link AnnullableRecordLoader#permission}. */
     public Permission correctionPermission() {
         return apply(Annullable::correctionPermission);
     }

@@ -17,7 +17,7 @@ import org.springframework.util.function.SingletonSupplier;
 
 /** Loads an annullable record by the path variables {@code type} and {@code id}. */
 @Component
-public class AnyRecords implements SubjectLoader<AnyRecord> {
+public class AnnullableRecordLoader implements SubjectLoader<AnnullableRecord> {
 
     private static final String NOT_FOUND = "problem.not-found";
 
@@ -26,7 +26,7 @@ public class AnyRecords implements SubjectLoader<AnyRecord> {
 
     private final Annulments annulments;
 
-    AnyRecords(ObjectProvider<Annullable<?>> beans, ObjectProvider<Annullable.Source> sources, Annulments annulments) {
+    AnnullableRecordLoader(ObjectProvider<Annullable<?>> beans, ObjectProvider<Annullable.Source> sources, Annulments annulments) {
         this.types = SingletonSupplier.of(
                 () -> Stream.concat(beans.stream(), sources.stream().map(Annullable.Source::annullable))
                         .sorted(Comparator.comparing(Annullable::type))
@@ -40,12 +40,12 @@ public class AnyRecords implements SubjectLoader<AnyRecord> {
     }
 
     @Override
-    public AnyRecord find(Target target) {
+    public AnnullableRecord find(Target target) {
         return load(type(target), target.id(NOT_FOUND), false);
     }
 
     /** Empty if the record does not exist or the current user may not see it. */
-    public Optional<AnyRecord> find(String type, UUID id) {
+    public Optional<AnnullableRecord> find(String type, UUID id) {
         try {
             return Optional.of(find(Target.of(id).with("type", type)));
         } catch (NotFound | NotAllowed hidden) {
@@ -54,7 +54,7 @@ public class AnyRecords implements SubjectLoader<AnyRecord> {
     }
 
     @Override
-    public AnyRecord lock(Target target) {
+    public AnnullableRecord lock(Target target) {
         return load(type(target), target.id(NOT_FOUND), true);
     }
 
@@ -65,12 +65,12 @@ public class AnyRecords implements SubjectLoader<AnyRecord> {
                 .orElseThrow(() -> new NotFound("problem.record-type-not-found"));
     }
 
-    private static <R> AnyRecord load(Annullable<R> type, UUID id, boolean locked) {
-        return new AnyRecord(id, type, locked ? type.lock(id) : type.find(id));
+    private static <R> AnnullableRecord load(Annullable<R> type, UUID id, boolean locked) {
+        return new AnnullableRecord(id, type, locked ? type.lock(id) : type.find(id));
     }
 
     /** The permission of the record's type. An annulled record is final. */
-    public Permission permission(AnyRecord record) {
+    public Permission permission(AnnullableRecord record) {
         Permission ofType = record.apply(Annullable::permission);
         return ofType.unless(
                 annulments.find(record.type(), record.id()),
@@ -79,12 +79,12 @@ public class AnyRecords implements SubjectLoader<AnyRecord> {
     }
 
     @Override
-    public String page(AnyRecord record) {
+    public String page(AnnullableRecord record) {
         return record.page();
     }
 
     @Override
-    public String title(AnyRecord record) {
+    public String title(AnnullableRecord record) {
         return record.title();
     }
 }
