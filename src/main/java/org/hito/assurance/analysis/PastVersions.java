@@ -80,17 +80,17 @@ public class PastVersions {
     public VersionComparison show(String of, @Nullable Integer with) {
         Kind kind = kind(source(of));
         int colon = of.lastIndexOf(':');
-        int asked = Integer.parseInt(of.substring(colon + 1));
+        int requestedNumber = Integer.parseInt(of.substring(colon + 1));
         String key = of.substring(0, colon);
         List<Version> all =
                 versions.of(key).stream().filter(it -> it.kind() == kind).toList();
-        Version version = inForce(all, asked).orElseThrow(() -> new NotFound("problem.version-not-found"));
+        Version version = inForce(all, requestedNumber).orElseThrow(() -> new NotFound("problem.version-not-found"));
         Version other = with == null
                 ? inForce(all, version.version() - 1).orElse(null)
                 : inForce(all, with).orElseThrow(() -> new NotFound("problem.version-not-found"));
         return new VersionComparison(
                 new VersionedResource(version.kind(), key, name(version), all),
-                asked,
+                requestedNumber,
                 version,
                 other,
                 other == null || other.equals(version) ? List.of() : changes(other, version),

@@ -129,14 +129,14 @@ class RedFlagScanner {
                 : List.of();
     }
 
-    private static String found(Collection<RedFlag> clues, Map<RedFlag, String> more) {
-        return clues.stream()
+    private static String found(Collection<RedFlag> redFlags, Map<RedFlag, String> more) {
+        return redFlags.stream()
                 .map(it -> FOUND.formatted(it, it.condition + more.getOrDefault(it, "")))
                 .collect(Collectors.joining(" UNION ALL "));
     }
 
-    private boolean scan(String asked, Duration atMost) {
-        String sql = LOOK.formatted(asked, found(List.of(RedFlag.values()), Map.of()));
+    private boolean scan(String rangeSql, Duration atMost) {
+        String sql = LOOK.formatted(rangeSql, found(List.of(RedFlag.values()), Map.of()));
         long begin = System.nanoTime();
         String after = "";
         while (true) {

@@ -67,7 +67,7 @@ public class RedFlags {
     private record Row(
             EntryRef place, Instant at, @Nullable EntryRef before, @Nullable String day, @Nullable Firm firm) {}
 
-    private final AuditLogBrowser desk;
+    private final AuditLogBrowser auditLogBrowser;
     private final RedFlagScanner look;
     private final JdbcClient jdbc;
     private final History history;
@@ -75,13 +75,13 @@ public class RedFlags {
     private final CommunityCalendar calendar;
 
     RedFlags(
-            AuditLogBrowser desk,
+            AuditLogBrowser auditLogBrowser,
             RedFlagScanner look,
             JdbcClient jdbc,
             History history,
             InitiativeHistory sentences,
             CommunityCalendar calendar) {
-        this.desk = desk;
+        this.auditLogBrowser = auditLogBrowser;
         this.look = look;
         this.jdbc = jdbc;
         this.history = history;
@@ -95,13 +95,13 @@ public class RedFlags {
      * @return whether the scan finished in time
      */
     public boolean scanNew(Duration atMost) {
-        desk.requireAuditor();
+        auditLogBrowser.requireAuditor();
         return look.scanNew(atMost);
     }
 
     /** The red flags found so far, newest first. */
     public PageOf<FlaggedEntry> page(Filter filter, @Nullable String after, int limit) {
-        desk.requireAuditor();
+        auditLogBrowser.requireAuditor();
         Cursor cursor = Cursor.parse(after, 3);
         String behind = cursor == null
                 ? ""
@@ -146,15 +146,15 @@ public class RedFlags {
                 .filter(Objects::nonNull)
                 .distinct()
                 .toList();
-        Map<EntryRef, DescribedEntry> told = new HashMap<>();
+        Map<EntryRef, DescribedEntry> describedEntries = new HashMap<>();
         sentences
                 .describe(new ArrayList<>(history.at(places).values()))
                 .forEach(it ->
-                        told.put(new EntryRef(it.entry().stream(), it.entry().seq()), it));
+                        describedEntries.put(new EntryRef(it.entry().stream(), it.entry().seq()), it));
         return rows.stream()
                 .map(it -> new FlaggedEntry(
-                        Objects.requireNonNull(told.get(it.place())),
-                        it.before() == null ? null : told.get(it.before()),
+                        Objects.requireNonNull(describedEntries.get(it.place())),
+                        it.before() == null ? null : describedEntries.get(it.before()),
                         it.day(),
                         it.firm()))
                 .toList();

@@ -72,7 +72,7 @@ public class StepDurations {
     public record Case(
             String step, String about, Duration took, Stay stay, @Nullable String path, @Nullable String task) {}
 
-    private final AuditLogBrowser desk;
+    private final AuditLogBrowser auditLogBrowser;
     private final InitiativeAccess access;
     private final StepTimes times;
     private final Models models;
@@ -82,7 +82,7 @@ public class StepDurations {
     private final Clock clock;
 
     StepDurations(
-            AuditLogBrowser desk,
+            AuditLogBrowser auditLogBrowser,
             InitiativeAccess access,
             StepTimes times,
             Models models,
@@ -90,7 +90,7 @@ public class StepDurations {
             TaskCaptions things,
             AuditNames names,
             Clock clock) {
-        this.desk = desk;
+        this.auditLogBrowser = auditLogBrowser;
         this.access = access;
         this.times = times;
         this.models = models;
@@ -188,7 +188,7 @@ public class StepDurations {
     /** The business keys that belong to the initiative; null for all initiatives. */
     private @Nullable Collection<String> keys(Query query) {
         if (query.initiative == null) {
-            desk.requireAuditor();
+            auditLogBrowser.requireAuditor();
             return null;
         }
         UUID initiative = access.atWork(query.initiative).id();

@@ -28,8 +28,8 @@ public class RespondToFinding {
     }
 
     @Transactional(propagation = Propagation.MANDATORY)
-    public void execute(Finding finding, Action action, String words) {
-        Step step = new Step(action, words.strip(), currentUser.person(), clock.instant());
+    public void execute(Finding finding, Action action, String text) {
+        Step step = new Step(action, text.strip(), currentUser.person(), clock.instant());
         table.add(finding, step);
         auditLog.stepAdded(finding, step);
     }

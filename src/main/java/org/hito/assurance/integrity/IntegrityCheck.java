@@ -32,7 +32,7 @@ public class IntegrityCheck {
     /** The result of "Check all". */
     public record Everything(List<Verdict> chains, List<Difference> differences) {}
 
-    private final AuditLogBrowser desk;
+    private final AuditLogBrowser auditLogBrowser;
     private final InitiativeAccess access;
     private final AuditLogVerifier verifier;
     private final RecordCheck records;
@@ -43,7 +43,7 @@ public class IntegrityCheck {
     private final ObjectProvider<AuditDerivedLists> lists;
 
     IntegrityCheck(
-            AuditLogBrowser desk,
+            AuditLogBrowser auditLogBrowser,
             InitiativeAccess access,
             AuditLogVerifier verifier,
             RecordCheck records,
@@ -52,7 +52,7 @@ public class IntegrityCheck {
             HistoryCheck history,
             AuditReadFilter reading,
             ObjectProvider<AuditDerivedLists> lists) {
-        this.desk = desk;
+        this.auditLogBrowser = auditLogBrowser;
         this.access = access;
         this.verifier = verifier;
         this.records = records;
@@ -70,7 +70,7 @@ public class IntegrityCheck {
      */
     public Integrity initiative(UUID id, String path) {
         access.visible(id);
-        desk.requireAuditor();
+        auditLogBrowser.requireAuditor();
         AuditStream stream = AuditStream.initiative(id);
         Verdict chain = verifier.verify(stream);
         records.compare(id);
@@ -83,7 +83,7 @@ public class IntegrityCheck {
 
     /** Recomputes every chain. Records are compared only if some are known to differ, since they may have been restored. */
     public List<Integrity> streams() {
-        desk.requireAuditor();
+        auditLogBrowser.requireAuditor();
         Map<String, Verdict> chains = new LinkedHashMap<>();
         verifier.verifyAll().forEach(it -> chains.put(it.stream(), it));
         if (!records.last().isEmpty()) {
@@ -102,7 +102,7 @@ public class IntegrityCheck {
 
     /** Compares all records and process steps with the audit log. */
     public List<Difference> records() {
-        desk.requireAuditor();
+        auditLogBrowser.requireAuditor();
         records.compare();
         // a cached list must not go on saying that nothing was found
         lists.forEach(AuditDerivedLists::rebuild);
@@ -114,7 +114,7 @@ public class IntegrityCheck {
 
     /** Recomputes every chain and compares all records. */
     public Everything everything() {
-        desk.requireAuditor();
+        auditLogBrowser.requireAuditor();
         List<Verdict> chains = verifier.verifyAll();
         List<Difference> differences = records();
         reading.verified("/audit", differences.isEmpty() && chains.stream().allMatch(Verdict::whole));

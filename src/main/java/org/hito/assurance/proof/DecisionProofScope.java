@@ -46,7 +46,7 @@ class DecisionProofScope {
     private final InitiativeHistory history;
     private final FrozenDossiers dossiers;
     private final MinutesList minutes;
-    private final FilesOfItem files;
+    private final MatterEvidenceFinder files;
     private final ScoreEntryFinder scores;
 
     DecisionProofScope(
@@ -57,7 +57,7 @@ class DecisionProofScope {
             InitiativeHistory history,
             FrozenDossiers dossiers,
             MinutesList minutes,
-            FilesOfItem files,
+            MatterEvidenceFinder files,
             ScoreEntryFinder scores) {
         this.files = files;
         this.scores = scores;
@@ -74,11 +74,11 @@ class DecisionProofScope {
     ProofScope of(UUID id) {
         Item item = access.visible(id).item();
         permission(item).require();
-        List<Round> asked = rounds.ofItem(item.id());
-        Set<String> ids = asked.stream().map(it -> it.id().toString()).collect(Collectors.toSet());
-        List<Minutes> told = minutes.ofRounds(asked.stream().map(Round::id).toList());
-        Set<String> toldIds = told.stream().map(it -> it.id().toString()).collect(Collectors.toSet());
-        Set<String> its = files.of(item, asked);
+        List<Round> itemRounds = rounds.ofItem(item.id());
+        Set<String> ids = itemRounds.stream().map(it -> it.id().toString()).collect(Collectors.toSet());
+        List<Minutes> relatedMinutes = minutes.ofRounds(itemRounds.stream().map(Round::id).toList());
+        Set<String> minutesIds = relatedMinutes.stream().map(it -> it.id().toString()).collect(Collectors.toSet());
+        Set<String> its = files.of(item, itemRounds);
         Optional<FrozenDossier> submitted = dossiers.ofItem(item.id());
 
         SortedMap<AuditStream, Predicate<HistoryEntry>> streams =
@@ -95,21 +95,21 @@ class DecisionProofScope {
                     AuditStream.initiative(initiative),
                     about.and(history.fullyReadableTest(initiative)).or(it -> it.seq() == score));
         }
-        told.forEach(it ->
-                streams.merge(AuditStream.body(it.body()), entry -> has(entry, "minutes", toldIds), Predicate::or));
+        relatedMinutes.forEach(it ->
+                streams.merge(AuditStream.body(it.body()), entry -> has(entry, "minutes", minutesIds), Predicate::or));
         return new ProofScope(
                 item.title(),
                 "hito-" + id,
                 streams,
                 it -> it.ids().contains("round") || it.ids().contains("minutes"),
                 it -> ids.contains(it.ids().getOrDefault("round", ""))
-                        || toldIds.contains(it.ids().getOrDefault("minutes", "")),
+                        || minutesIds.contains(it.ids().getOrDefault("minutes", "")),
                 its::contains,
-                asked,
+                itemRounds,
                 round -> true,
                 List.of(),
                 submitted.map(FrozenDossier::submission).stream().toList(),
-                told.stream().map(ProofMinutes::of).toList());
+                relatedMinutes.stream().map(ProofMinutes::of).toList());
     }
 
     /**

@@ -10,11 +10,11 @@ final class InLanguage {
 
     private InLanguage() {}
 
-    static <T> T of(Locale language, Supplier<T> said) {
+    static <T> T of(Locale language, Supplier<T> supplier) {
         LocaleContext before = LocaleContextHolder.getLocaleContext();
         LocaleContextHolder.setLocale(language);
         try {
-            return said.get();
+            return supplier.get();
         } finally {
             LocaleContextHolder.setLocaleContext(before);
         }

@@ -62,35 +62,35 @@ class InitiativeProofScope {
     ProofScope of(UUID id) {
         Initiative initiative = access.atWork(id);
         roundAccess.requireDossierAccess(id);
-        List<Round> asked = PageOf.all(after -> rounds.page(new RoundList.Filter(id, null, null), after, PageLimit.MAX))
+        List<Round> initiativeRounds = PageOf.all(after -> rounds.page(new RoundList.Filter(id, null, null), after, PageLimit.MAX))
                 .sorted(Comparator.comparing(Round::openedAt).thenComparing(Round::id))
                 .toList();
-        RoundPermissions reader = standings.of(asked);
+        RoundPermissions reader = standings.of(initiativeRounds);
         Set<UUID> read =
-                asked.stream().filter(reader::readsBallots).map(Round::id).collect(Collectors.toSet());
-        List<Minutes> told = minutes.ofRounds(asked.stream().map(Round::id).toList());
-        Set<String> toldIds = told.stream().map(it -> it.id().toString()).collect(Collectors.toSet());
+                initiativeRounds.stream().filter(reader::readsBallots).map(Round::id).collect(Collectors.toSet());
+        List<Minutes> relatedMinutes = minutes.ofRounds(initiativeRounds.stream().map(Round::id).toList());
+        Set<String> minutesIds = relatedMinutes.stream().map(it -> it.id().toString()).collect(Collectors.toSet());
 
         AuditStream stream = AuditStream.initiative(id);
         SortedMap<AuditStream, Predicate<HistoryEntry>> streams =
                 new TreeMap<>(Comparator.comparing(AuditStream::name));
         streams.put(stream, history.fullyReadableTest(id));
-        told.forEach(it -> streams.put(
+        relatedMinutes.forEach(it -> streams.put(
                 AuditStream.body(it.body()),
                 entry -> entry.data() != null
-                        && toldIds.contains(String.valueOf(entry.data().get("minutes")))));
+                        && minutesIds.contains(String.valueOf(entry.data().get("minutes")))));
         return new ProofScope(
                 initiative.name(),
                 initiative.reference(),
                 streams,
                 kind -> true,
                 it -> it.stream().equals(stream.name())
-                        || toldIds.contains(it.ids().getOrDefault("minutes", "")),
+                        || minutesIds.contains(it.ids().getOrDefault("minutes", "")),
                 file -> true,
-                asked,
+                initiativeRounds,
                 it -> read.contains(it.id()),
                 List.of(),
                 dossiers.submissions(List.of(id)),
-                told.stream().map(ProofMinutes::of).toList());
+                relatedMinutes.stream().map(ProofMinutes::of).toList());
     }
 }

@@ -41,7 +41,7 @@ class ProofDecisionPages {
     private final ITemplateEngine templates;
     private final RoundList rounds;
     private final ProofVoteFormatter votes;
-    private final FilesOfItem files;
+    private final MatterEvidenceFinder files;
     private final ProofDocumentIndex listed;
     private final ItemTitles titles;
     private final DateFormatter dateFormatter;
@@ -50,7 +50,7 @@ class ProofDecisionPages {
             ITemplateEngine templates,
             RoundList rounds,
             ProofVoteFormatter votes,
-            FilesOfItem files,
+            MatterEvidenceFinder files,
             ProofDocumentIndex listed,
             ItemTitles titles,
             DateFormatter dateFormatter) {
@@ -87,24 +87,24 @@ class ProofDecisionPages {
         if (proofContents.scope().decisions().isEmpty()) {
             return;
         }
-        DocumentsByStem papers = new DocumentsByStem(proofContents.papers());
+        DocumentsByStem documents = new DocumentsByStem(proofContents.papers());
         Map<String, AuditedValue> last = new HashMap<>();
         proofContents.records().stream()
                 .filter(it -> it.seq() > 0 && it.ids().containsKey("round"))
                 .forEach(it -> last.merge(
                         it.ids().getOrDefault("round", ""), it, (one, other) -> one.seq() < other.seq() ? other : one));
         for (ProofDecision decision : proofContents.scope().decisions()) {
-            List<Round> asked = rounds.ofItem(decision.item()).stream()
+            List<Round> itemRounds = rounds.ofItem(decision.item()).stream()
                     .filter(it -> !it.open())
                     .toList();
-            List<ProofDocument> own = papers.of(
-                    decision, asked.isEmpty() ? Set.of() : files.of(asked.get(0).item(), asked));
+            List<ProofDocument> own = documents.of(
+                    decision, itemRounds.isEmpty() ? Set.of() : files.of(itemRounds.get(0).item(), itemRounds));
             for (Locale language : languages) {
                 zip.add(
                         path(decision, language),
                         page(
                                 decision,
-                                asked,
+                                itemRounds,
                                 own,
                                 proofContents.papers(),
                                 last.get(decision.round().toString()),
@@ -115,8 +115,8 @@ class ProofDecisionPages {
 
     private byte[] page(
             ProofDecision decision,
-            List<Round> asked,
-            List<ProofDocument> papers,
+            List<Round> itemRounds,
+            List<ProofDocument> documents,
             List<ProofDocument> all,
             @Nullable AuditedValue last,
             Locale language) {
@@ -130,8 +130,8 @@ class ProofDecisionPages {
                     "other",
                     path(decision, language.getLanguage().equals("es") ? Locale.ENGLISH : SPANISH)
                             .replace("decisions/", ""));
-            values.put("votes", votes.of(asked, it -> true, all));
-            values.put("papers", listed.of(papers, language));
+            values.put("votes", votes.of(itemRounds, it -> true, all));
+            values.put("papers", listed.of(documents, language));
             values.put(
                     "entry",
                     last == null
@@ -149,10 +149,10 @@ class ProofDecisionPages {
         private final Map<String, List<ProofDocument>> stems;
         private final Map<String, Set<String>> items = new HashMap<>();
 
-        DocumentsByStem(List<ProofDocument> papers) {
-            stems = papers.stream()
+        DocumentsByStem(List<ProofDocument> documents) {
+            stems = documents.stream()
                     .collect(Collectors.groupingBy(it -> stem(it.path()), LinkedHashMap::new, Collectors.toList()));
-            papers.stream().filter(it -> it.of().containsKey("item")).forEach(it -> items.computeIfAbsent(
+            documents.stream().filter(it -> it.of().containsKey("item")).forEach(it -> items.computeIfAbsent(
                             it.of().getOrDefault("item", ""), item -> new TreeSet<>())
                     .add(stem(it.path())));
         }

@@ -22,11 +22,11 @@ final class ProofDifferenceFinder {
     /** Call this after the documents are written, because only then are they hashed. */
     static List<Difference> of(ProofContents proofContents, ProofZip written) {
         List<Difference> found = new ArrayList<>();
-        Set<String> told = new HashSet<>();
+        Set<String> reported = new HashSet<>();
         for (AuditedValue it : proofContents.records()) {
             if (it.differs() != null) {
                 found.add(it.differs());
-                told.add(it.stream() + " " + it.seq() + " " + it.at());
+                reported.add(it.stream() + " " + it.seq() + " " + it.at());
             }
         }
         for (ProofDocument it : proofContents.papers()) {
@@ -34,7 +34,7 @@ final class ProofDifferenceFinder {
             if (auditValueLocation != null && auditValueLocation.sha256() != null) {
                 String now = it.missing() ? null : written.sha256(it.path());
                 if (!auditValueLocation.sha256().equals(now)
-                        && told.add(auditValueLocation.stream().name() + " " + auditValueLocation.entry() + " "
+                        && reported.add(auditValueLocation.stream().name() + " " + auditValueLocation.entry() + " "
                                 + auditValueLocation.at())) {
                     found.add(differs(it, auditValueLocation, now));
                 }
@@ -55,8 +55,8 @@ final class ProofDifferenceFinder {
                 null);
     }
 
-    private static String kind(String paper) {
-        return paper.equals(SEALED) ? "dossier" : paper.equals("models") ? MODEL : paper;
+    private static String kind(String documentKind) {
+        return documentKind.equals(SEALED) ? "dossier" : documentKind.equals("models") ? MODEL : documentKind;
     }
 
     /** One entry seals many models, so the value includes the model's name. */

@@ -57,18 +57,18 @@ class ProofDocumentIndex {
 
     private final AuditNames names;
     private final History history;
-    private final InitiativeHistory told;
+    private final InitiativeHistory initiativeHistory;
     private final DateFormatter dateFormatter;
 
-    ProofDocumentIndex(AuditNames names, History history, InitiativeHistory told, DateFormatter dateFormatter) {
+    ProofDocumentIndex(AuditNames names, History history, InitiativeHistory initiativeHistory, DateFormatter dateFormatter) {
         this.names = names;
         this.history = history;
-        this.told = told;
+        this.initiativeHistory = initiativeHistory;
         this.dateFormatter = dateFormatter;
     }
 
-    List<Group> of(List<ProofDocument> papers, Locale language) {
-        Map<AuditStream, List<ProofDocument>> byStream = papers.stream()
+    List<Group> of(List<ProofDocument> documents, Locale language) {
+        Map<AuditStream, List<ProofDocument>> byStream = documents.stream()
                 .filter(it -> it.isFor(language) && !it.missing())
                 // readable copies come before the sealed originals
                 .sorted(Comparator.comparing(it -> it.kind().equals("sealed")))
@@ -91,15 +91,15 @@ class ProofDocumentIndex {
         return stream.initiative().isPresent() ? 0 : stream.equals(AuditStream.MODELS) ? 2 : 1;
     }
 
-    private Group group(String name, List<ProofDocument> papers, Comparator<Object> byName) {
-        Set<UUID> projects = papers.stream()
+    private Group group(String name, List<ProofDocument> documents, Comparator<Object> byName) {
+        Set<UUID> projects = documents.stream()
                 .map(it -> it.home().project())
                 .filter(Objects::nonNull)
                 .collect(Collectors.toSet());
         Map<UUID, String> called = names.all(projects);
         List<ProofDocument> own = new ArrayList<>();
         Map<UUID, List<ProofDocument>> theirs = new LinkedHashMap<>();
-        for (ProofDocument proofDocument : papers) {
+        for (ProofDocument proofDocument : documents) {
             UUID project = proofDocument.home().project();
             if (project == null || !called.containsKey(project)) {
                 own.add(proofDocument);
@@ -116,8 +116,8 @@ class ProofDocumentIndex {
                         .toList());
     }
 
-    private List<Listed> listed(List<ProofDocument> papers) {
-        List<Listed> all = papers.stream()
+    private List<Listed> listed(List<ProofDocument> documents) {
+        List<Listed> all = documents.stream()
                 .map(it -> new Listed(it.path(), it.name().get(), it.kind(), null))
                 .toList();
         Map<List<String>, List<Integer>> alike = IntStream.range(0, all.size())
@@ -127,15 +127,15 @@ class ProofDocumentIndex {
         alike.values().removeIf(it -> it.size() == 1);
         Map<History.EntryRef, String> from = from(alike.values().stream()
                 .flatMap(List::stream)
-                .flatMap(it -> place(papers.get(it)).stream())
+                .flatMap(it -> place(documents.get(it)).stream())
                 .collect(Collectors.toSet()));
         List<Listed> apart = new ArrayList<>(all);
         alike.values().forEach(same -> {
             Map<String, Integer> times = new HashMap<>();
             for (int it : same) {
-                String said = place(papers.get(it)).map(from::get).orElse("");
-                int time = times.merge(said, 1, Integer::sum);
-                apart.set(it, all.get(it).of(time == 1 ? said : said + " (" + time + ")"));
+                String origin = place(documents.get(it)).map(from::get).orElse("");
+                int time = times.merge(origin, 1, Integer::sum);
+                apart.set(it, all.get(it).of(time == 1 ? origin : origin + " (" + time + ")"));
             }
         });
         return apart;
@@ -150,7 +150,7 @@ class ProofDocumentIndex {
     private Map<History.EntryRef, String> from(Set<History.EntryRef> places) {
         return places.isEmpty()
                 ? Map.of()
-                : told.describe(List.copyOf(history.at(places).values())).stream()
+                : initiativeHistory.describe(List.copyOf(history.at(places).values())).stream()
                         .collect(Collectors.toMap(
                                 it -> new History.EntryRef(
                                         it.entry().stream(), it.entry().seq()),

@@ -78,29 +78,29 @@ class ProofDocuments {
     }
 
     /** @param records the stored values; those of minutes show where their text is sealed */
-    List<ProofDocument> of(ProofScope proofScope, SealFinder seals, List<AuditedValue> records) {
-        List<ProofDocument> papers = new ArrayList<>();
+    List<ProofDocument> of(ProofScope proofScope, DocumentHashEntryFinder seals, List<AuditedValue> records) {
+        List<ProofDocument> proofDocuments = new ArrayList<>();
         proofScope
                 .dossiers()
                 .forEach(it ->
-                        papers.addAll(dossier(it, seals.dossiers.get(it.item().toString()))));
-        proofScope.minutes().forEach(it -> papers.addAll(minutes(it, records)));
-        proofScope.minutes().stream().filter(ProofMinutes::hasAnnex).forEach(it -> papers.add(annex(it)));
+                        proofDocuments.addAll(dossier(it, seals.dossiers.get(it.item().toString()))));
+        proofScope.minutes().forEach(it -> proofDocuments.addAll(minutes(it, records)));
+        proofScope.minutes().stream().filter(ProofMinutes::hasAnnex).forEach(it -> proofDocuments.add(annex(it)));
         List<ProofDocument> files = files(seals);
-        papers.addAll(given.of(seals.given, files));
-        papers.addAll(missingDossiers(proofScope, seals));
-        papers.addAll(files);
-        return papers;
+        proofDocuments.addAll(given.of(seals.given, files));
+        proofDocuments.addAll(missingDossiers(proofScope, seals));
+        proofDocuments.addAll(files);
+        return proofDocuments;
     }
 
     /** Dossiers that were submitted to a council but are no longer stored. */
-    private List<ProofDocument> missingDossiers(ProofScope proofScope, SealFinder seals) {
-        Set<String> there =
+    private List<ProofDocument> missingDossiers(ProofScope proofScope, DocumentHashEntryFinder seals) {
+        Set<String> includedItems =
                 proofScope.dossiers().stream().map(it -> it.item().toString()).collect(Collectors.toSet());
         return seals.given.values().stream()
                 .flatMap(List::stream)
                 .filter(it ->
-                        it.address() != null && DOSSIER.matcher(it.address()).matches() && !there.contains(it.item()))
+                        it.address() != null && DOSSIER.matcher(it.address()).matches() && !includedItems.contains(it.item()))
                 .map(it -> new ProofDocument(
                         "dossiers/" + it.item() + ".json",
                         SEALED,
@@ -219,7 +219,7 @@ class ProofDocuments {
                 () -> InLanguage.of(Locale.forLanguageTag(language), content));
     }
 
-    private List<ProofDocument> files(SealFinder seals) {
+    private List<ProofDocument> files(DocumentHashEntryFinder seals) {
         List<DocumentView> stored = storedFiles(seals);
         Set<String> found = stored.stream().map(it -> it.id().toString()).collect(Collectors.toSet());
         return Stream.concat(
@@ -241,7 +241,7 @@ class ProofDocuments {
                 .toList();
     }
 
-    private List<DocumentView> storedFiles(SealFinder seals) {
+    private List<DocumentView> storedFiles(DocumentHashEntryFinder seals) {
         Map<UUID, List<String>> byInitiative = new TreeMap<>();
         seals.files.forEach((id, auditValueLocation) -> auditValueLocation.stream()
                 .initiative()
@@ -254,7 +254,7 @@ class ProofDocuments {
                 .toList();
     }
 
-    private ProofDocument file(DocumentView document, SealFinder seals) {
+    private ProofDocument file(DocumentView document, DocumentHashEntryFinder seals) {
         String id = document.id().toString();
         String name = read.uploadedName(document);
         String ending = name.replaceFirst("(?s).*(\\.[A-Za-z0-9]{1,5})$", "$1");

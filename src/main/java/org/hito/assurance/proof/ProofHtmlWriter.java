@@ -51,7 +51,7 @@ class ProofHtmlWriter {
     private final ItemTitles titles;
     private final ProofVoteFormatter votes;
     private final ProofDecisionPages decisions;
-    private final ProofDocumentIndex papers;
+    private final ProofDocumentIndex documentIndex;
     private final AuditNames names;
     private final DifferenceFormatter differences;
     private final HashedEntries entries;
@@ -65,7 +65,7 @@ class ProofHtmlWriter {
             ItemTitles titles,
             ProofVoteFormatter votes,
             ProofDecisionPages decisions,
-            ProofDocumentIndex papers,
+            ProofDocumentIndex documentIndex,
             AuditNames names,
             DifferenceFormatter differences,
             HashedEntries entries,
@@ -77,7 +77,7 @@ class ProofHtmlWriter {
         this.titles = titles;
         this.votes = votes;
         this.decisions = decisions;
-        this.papers = papers;
+        this.documentIndex = documentIndex;
         this.names = names;
         this.differences = differences;
         this.entries = entries;
@@ -133,7 +133,7 @@ class ProofHtmlWriter {
             values.put("name", titles.say(proofScope.name()));
             values.put("spoiled", describe(spoiled, language));
             values.put("votes", votes.of(proofScope.rounds(), proofScope.ballots(), proofContents.papers()));
-            values.put("papers", papers.of(proofContents.papers(), language));
+            values.put("papers", documentIndex.of(proofContents.papers(), language));
             values.put("bodies", decisions.list(proofScope, language));
             values.put(
                     "chapters",

@@ -29,24 +29,24 @@ class ProofModels {
     private final DeployedSources sources;
     private final ModelsUsed used;
     private final FrozenDossiers dossiers;
-    private final AuditValueFormatter words;
+    private final AuditValueFormatter valueFormatter;
     private final MessageSource messages;
 
     ProofModels(
             DeployedSources sources,
             ModelsUsed used,
             FrozenDossiers dossiers,
-            AuditValueFormatter words,
+            AuditValueFormatter valueFormatter,
             MessageSource messages) {
         this.sources = sources;
         this.used = used;
         this.dossiers = dossiers;
-        this.words = words;
+        this.valueFormatter = valueFormatter;
         this.messages = messages;
     }
 
     /** The keys and versions that were used. */
-    SortedSet<String> used(ProofScope proofScope, SealFinder seals) {
+    SortedSet<String> used(ProofScope proofScope, DocumentHashEntryFinder seals) {
         SortedSet<String> references = new TreeSet<>(seals.references);
         // the models of the matter and its vote; ballot entries name no form
         references.addAll(used.of(proofScope.rounds().stream()
@@ -58,7 +58,7 @@ class ProofModels {
         return references;
     }
 
-    List<ProofDocument> of(SortedSet<String> references, SealFinder seals) {
+    List<ProofDocument> of(SortedSet<String> references, DocumentHashEntryFinder seals) {
         return Stream.concat(
                         references.stream()
                                 .flatMap(
@@ -104,7 +104,7 @@ class ProofModels {
     private String displayName(String reference) {
         return String.valueOf(messages.getMessage(
                 "portfolio.entry.version",
-                new Object[] {words.ofReference(reference), reference.substring(reference.lastIndexOf(':') + 1)},
+                new Object[] {valueFormatter.ofReference(reference), reference.substring(reference.lastIndexOf(':') + 1)},
                 LocaleContextHolder.getLocale()));
     }
 }

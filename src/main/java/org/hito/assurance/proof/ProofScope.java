@@ -40,9 +40,9 @@ record ProofScope(
         List<ProofMinutes> minutes) {
 
     /** A copy with one more stream. */
-    ProofScope with(AuditStream stream, Predicate<HistoryEntry> told) {
+    ProofScope with(AuditStream stream, Predicate<HistoryEntry> disclosed) {
         SortedMap<AuditStream, Predicate<HistoryEntry>> all = new TreeMap<>(streams);
-        all.put(stream, told);
+        all.put(stream, disclosed);
         return new ProofScope(name, file, all, kinds, records, files, rounds, ballots, decisions, dossiers, minutes);
     }
 }

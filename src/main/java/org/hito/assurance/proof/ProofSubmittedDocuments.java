@@ -61,10 +61,10 @@ class ProofSubmittedDocuments {
     }
 
     /** @param address the document's URL on the server, or null if no module froze it */
-    private record Found(String path, SealFinder.SubmittedDocument given, String sha256, @Nullable String address) {}
+    private record Found(String path, DocumentHashEntryFinder.SubmittedDocument given, String sha256, @Nullable String address) {}
 
     /** @param files the proof's evidence files, to which the pages link */
-    List<ProofDocument> of(Map<String, List<SealFinder.SubmittedDocument>> seals, List<ProofDocument> files) {
+    List<ProofDocument> of(Map<String, List<DocumentHashEntryFinder.SubmittedDocument>> seals, List<ProofDocument> files) {
         Map<String, String> paths = new HashMap<>();
         files.forEach(it -> paths.put(it.of().getOrDefault("document", ""), it.path()));
         List<Found> found = seals.entrySet().stream()
@@ -72,18 +72,18 @@ class ProofSubmittedDocuments {
                 .flatMap(it -> IntStream.range(0, it.getValue().size())
                         .mapToObj(number -> found(it.getKey(), it.getValue().get(number), number)))
                 .toList();
-        Map<String, FrozenDocuments> there = new HashMap<>();
+        Map<String, FrozenDocuments> frozenByAddress = new HashMap<>();
         List<String> addresses =
                 found.stream().map(Found::address).filter(Objects::nonNull).toList();
-        frozen.forEach(it -> it.there(addresses).forEach(address -> there.put(address, it)));
+        frozen.forEach(it -> it.there(addresses).forEach(address -> frozenByAddress.put(address, it)));
         return found.stream()
                 .filter(it -> it.address != null)
-                .flatMap(it -> of(it, there.get(it.address), paths))
+                .flatMap(it -> of(it, frozenByAddress.get(it.address), paths))
                 .toList();
     }
 
     /** @param number the number of earlier documents with the same hash */
-    private Found found(String sha256, SealFinder.SubmittedDocument given, int number) {
+    private Found found(String sha256, DocumentHashEntryFinder.SubmittedDocument given, int number) {
         return new Found(
                 "papers/" + sha256 + (number == 0 ? "" : "-" + (number + 1)),
                 given,
@@ -95,7 +95,7 @@ class ProofSubmittedDocuments {
     }
 
     /** Entries from earlier versions lack the document's URL, so it is taken from the matter. */
-    private Optional<String> addressFromMatter(SealFinder.SubmittedDocument given) {
+    private Optional<String> addressFromMatter(DocumentHashEntryFinder.SubmittedDocument given) {
         return Ids.find(given.item())
                 .flatMap(it -> rounds.ofItem(it).stream().findFirst())
                 .flatMap(it -> it.item().papers().stream()
@@ -172,7 +172,7 @@ class ProofSubmittedDocuments {
 
     private byte[] render(
             Found found,
-            FrozenDocumentRenderer.@Nullable RenderedDocument paper,
+            FrozenDocumentRenderer.@Nullable RenderedDocument document,
             Supplier<String> name,
             Map<String, String> files,
             Locale language) {
@@ -188,12 +188,12 @@ class ProofSubmittedDocuments {
             values.put("other", own + (language.getLanguage().equals("es") ? ".en.html" : ".es.html"));
             values.put("sealed", own + ".json");
             values.put("name", name.get());
-            values.put("paper", paper);
+            values.put("paper", document);
             values.put(
                     "files",
-                    paper == null
+                    document == null
                             ? List.of()
-                            : paper.files().stream()
+                            : document.files().stream()
                                     .map(it -> new File(
                                             it.name(),
                                             it.use(),

@@ -120,9 +120,9 @@ class ProofVoteFormatter {
 
     /**
      * @param read selects the rounds whose ballots the requester may read; the others show only who has voted
-     * @param papers the proof's documents, which include the evidence files
+     * @param documents the proof's documents, which include the evidence files
      */
-    List<Vote> of(List<Round> rounds, Predicate<Round> read, List<ProofDocument> papers) {
+    List<Vote> of(List<Round> rounds, Predicate<Round> read, List<ProofDocument> documents) {
         Map<UUID, List<TrackedCondition>> set = conditions
                 .ofRounds(rounds.stream().map(Round::id).toList())
                 .stream()
@@ -132,13 +132,13 @@ class ProofVoteFormatter {
                         it,
                         titles.sayAll(FrozenText.lines(it.text())),
                         set.getOrDefault(it.id(), List.of()).stream()
-                                .map(condition -> condition(condition, papers))
+                                .map(condition -> condition(condition, documents))
                                 .toList(),
                         read.test(it)))
                 .toList();
     }
 
-    private Condition condition(TrackedCondition condition, List<ProofDocument> papers) {
+    private Condition condition(TrackedCondition condition, List<ProofDocument> documents) {
         TrackedCondition.Settled settled = condition.settled();
         TrackedCondition.Evidence shown = condition.evidence();
         return new Condition(
@@ -152,14 +152,14 @@ class ProofVoteFormatter {
                                 shown.text(),
                                 name(shown.by()),
                                 dateFormatter.moment(shown.at()),
-                                papers.stream()
+                                documents.stream()
                                         .filter(it -> shown.documents()
                                                 .contains(it.of().getOrDefault("document", "")))
                                         .map(it -> new File(it.name().get(), it.path()))
                                         .toList()));
     }
 
-    private Vote of(Round round, List<String> asked, List<Condition> conditions, boolean read) {
+    private Vote of(Round round, List<String> question, List<Condition> conditions, boolean read) {
         Map<UUID, PersonView> sitting = people.all(round.roll().stream()
                 .flatMap(it -> Stream.of(it.holder(), it.substitute()))
                 .filter(Objects::nonNull)
@@ -172,7 +172,7 @@ class ProofVoteFormatter {
                 : message("status." + (end.outcome() == null ? end.status().called(end.by()) : end.outcome()));
         return new Vote(
                 titles.say(round.item().title()),
-                asked,
+                question,
                 round.open(),
                 dateFormatter.moment(round.open() ? round.deadline() : end.at() == null ? round.openedAt() : end.at()),
                 outcome,

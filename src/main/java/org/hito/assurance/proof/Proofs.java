@@ -52,16 +52,16 @@ public class Proofs {
     private final DecisionProofScope decisions;
     private final InitiativeProofScope initiatives;
     private final CommunityProofScope everything;
-    private final GatherProof gather;
-    private final WriteProof write;
+    private final ProofContentsLoader gather;
+    private final ProofContentsWriter write;
     private final CurrentUser currentUser;
 
     Proofs(
             DecisionProofScope decisions,
             InitiativeProofScope initiatives,
             CommunityProofScope everything,
-            GatherProof gather,
-            WriteProof write,
+            ProofContentsLoader gather,
+            ProofContentsWriter write,
             CurrentUser currentUser) {
         this.decisions = decisions;
         this.initiatives = initiatives;

@@ -34,8 +34,8 @@ class ScoreEntryFinder {
         AuditStream stream = AuditStream.initiative(initiative);
         HistoryQuery scores = new HistoryQuery(stream, null, "project.gate-assessed", null, null, true);
         return history.find(stream, "council.item-submitted", "item", item.id().toString())
-                .flatMap(asked -> PageOf.all(after -> history.page(scores, after, PageLimit.MAX))
-                        .filter(it -> it.seq() < asked.seq() && isOf(it, project))
+                .flatMap(submission -> PageOf.all(after -> history.page(scores, after, PageLimit.MAX))
+                        .filter(it -> it.seq() < submission.seq() && isOf(it, project))
                         .findFirst());
     }
 

@@ -122,30 +122,30 @@ public class AuditSearch {
 
         /** Whether the search text has no letters or digits, and so can match nothing. */
         public boolean signsAlone() {
-            return words != null && TypedText.isSigns(words);
+            return words != null && AuditSearchTextParser.isSigns(words);
         }
     }
 
-    private final AuditLogBrowser desk;
+    private final AuditLogBrowser auditLogBrowser;
     private final HistorySearch search;
     private final InitiativeHistory sentences;
-    private final AuditSearchTermResolver words;
+    private final AuditSearchTermResolver termResolver;
     private final VotedMatters matters;
     private final CommunityCalendar calendar;
     private final SearchableMessageSource texts;
 
     AuditSearch(
-            AuditLogBrowser desk,
+            AuditLogBrowser auditLogBrowser,
             HistorySearch search,
             InitiativeHistory sentences,
-            AuditSearchTermResolver words,
+            AuditSearchTermResolver termResolver,
             VotedMatters matters,
             CommunityCalendar calendar,
             SearchableMessageSource texts) {
-        this.desk = desk;
+        this.auditLogBrowser = auditLogBrowser;
         this.search = search;
         this.sentences = sentences;
-        this.words = words;
+        this.termResolver = termResolver;
         this.matters = matters;
         this.calendar = calendar;
         this.texts = texts;
@@ -171,27 +171,27 @@ public class AuditSearch {
 
     /** Returns a function from a cursor to its page, for reading several pages. The search terms are resolved only once. */
     public Function<@Nullable String, PageOf<DescribedEntry>> pages(Criteria criteria, int limit) {
-        desk.requireAuditor();
+        auditLogBrowser.requireAuditor();
         if (criteria.kind() != null && !kinds().contains(criteria.kind())) {
             throw new BadInput("problem.bad-choice", "kind", String.join(", ", kinds()));
         }
         if (criteria.signsAlone()) {
             return after -> new PageOf<>(List.of(), null);
         }
-        List<TypedText.Part> parts =
-                words.parts(criteria.words() == null ? "" : criteria.words().strip());
+        List<AuditSearchTextParser.Part> parts =
+                termResolver.parts(criteria.words() == null ? "" : criteria.words().strip());
         List<Term> found = parts.stream().map(this::word).toList();
         HistorySearch.Criteria sought = sought(criteria, found);
         return after -> {
             PageOf<DescribedEntry> page = search.page(sought, after, limit).with(sentences::describe);
             return after == null && page.items().isEmpty() && parts.size() > 1
-                    ? searchDescriptions(sought(criteria, List.of(words.likeliest(found))), parts, limit)
+                    ? searchDescriptions(sought(criteria, List.of(termResolver.likeliest(found))), parts, limit)
                     : page;
         };
     }
 
-    private Term word(TypedText.Part part) {
-        Term term = words.word(part);
+    private Term word(AuditSearchTextParser.Part part) {
+        Term term = termResolver.word(part);
         return FINGERPRINT.matcher(part.plain()).matches()
                 ? new Term(
                         term.patterns(),
@@ -202,17 +202,17 @@ public class AuditSearch {
                 : term;
     }
 
-    private static Set<String> kinds(@Nullable String asked) {
-        if (asked == null) {
+    private static Set<String> kinds(@Nullable String requested) {
+        if (requested == null) {
             return Set.of();
         }
-        return switch (asked) {
+        return switch (requested) {
             case "person" -> PEOPLE;
             case "role" -> ROLES;
             case "keeping" -> KEEPING;
             case "audit" -> ACCESS;
             case "upkeep" -> UPKEEP;
-            default -> Set.of(asked);
+            default -> Set.of(requested);
         };
     }
 
@@ -226,11 +226,11 @@ public class AuditSearch {
 
     private HistorySearch.Criteria sought(Criteria criteria, List<Term> found) {
         UUID thing = criteria.about();
-        Optional<Term> about = Optional.ofNullable(thing).flatMap(words::about);
+        Optional<Term> about = Optional.ofNullable(thing).flatMap(termResolver::about);
         return new HistorySearch.Criteria(
                 Stream.concat(found.stream(), about.stream()).toList(),
                 thing != null && about.isEmpty() ? matters.all(thing) : null,
-                desk.findPeople(criteria.person()),
+                auditLogBrowser.findPeople(criteria.person()),
                 kinds(criteria.kind()),
                 excludedEvents(criteria),
                 criteria.from() == null ? null : calendar.startOf(criteria.from()),
@@ -242,14 +242,14 @@ public class AuditSearch {
      * whose description contains all terms.
      */
     private PageOf<DescribedEntry> searchDescriptions(
-            HistorySearch.Criteria sought, List<TypedText.Part> parts, int limit) {
+            HistorySearch.Criteria sought, List<AuditSearchTextParser.Part> parts, int limit) {
         List<DescribedEntry> found = new ArrayList<>();
         String next = null;
         for (int pages = 0; pages < TOLD && found.size() < limit && (pages == 0 || next != null); pages++) {
             PageOf<DescribedEntry> page =
                     search.page(sought, next, PageLimit.MAX).with(sentences::describe);
             page.items().stream()
-                    .filter(it -> TypedText.says(it.sentence(), parts))
+                    .filter(it -> AuditSearchTextParser.says(it.sentence(), parts))
                     .limit(limit - found.size())
                     .forEach(found::add);
             next = page.next();

@@ -90,8 +90,8 @@ class AuditSearchTermResolver {
         this.community = community;
     }
 
-    List<TypedText.Part> parts(String typed) {
-        return TypedText.parts(typed, LocaleContextHolder.getLocale(), community.zone());
+    List<AuditSearchTextParser.Part> parts(String typed) {
+        return AuditSearchTextParser.parts(typed, LocaleContextHolder.getLocale(), community.zone());
     }
 
     /**
@@ -109,8 +109,8 @@ class AuditSearchTermResolver {
      * Matches the entries whose descriptions most likely contain these terms although their data do not: events whose
      * message has most of the terms, and steps, which do not store their subject.
      */
-    Term likeliest(List<Term> words) {
-        Map<String, Long> had = words.stream()
+    Term likeliest(List<Term> terms) {
+        Map<String, Long> had = terms.stream()
                 .flatMap(it -> it.events().stream())
                 .collect(Collectors.groupingBy(it -> it, Collectors.counting()));
         long most = had.values().stream().mapToLong(it -> it).max().orElse(0);
@@ -125,7 +125,7 @@ class AuditSearchTermResolver {
                 Set.of());
     }
 
-    Term word(TypedText.Part part) {
+    Term word(AuditSearchTextParser.Part part) {
         String word = part.plain();
         if (part.amount() != null) {
             return new Term(List.of(), part.amount(), Set.of(), Set.of(), List.of());

@@ -30,17 +30,17 @@ public class DecisionSample {
     /** @param among the total number of decisions in the period */
     public record Sample(List<Decision> decisions, int among) {}
 
-    private final AuditLogBrowser desk;
+    private final AuditLogBrowser auditLogBrowser;
     private final DecisionRegister register;
 
-    DecisionSample(AuditLogBrowser desk, DecisionRegister register) {
-        this.desk = desk;
+    DecisionSample(AuditLogBrowser auditLogBrowser, DecisionRegister register) {
+        this.auditLogBrowser = auditLogBrowser;
         this.register = register;
     }
 
     /** Throws unless the user is an auditor and the size is valid. */
     public void mayDraw(Criteria criteria) {
-        desk.requireAuditor();
+        auditLogBrowser.requireAuditor();
         if (criteria.size < 1 || criteria.size > MOST) {
             throw new BadInput("problem.bad-limit", MOST);
         }

@@ -74,21 +74,21 @@ public class OcelExport {
     /** @param since the time of the object's first event */
     private record LogObject(String type, String id, Instant since) {}
 
-    private final AuditLogBrowser desk;
-    private final EntriesInOrder inOrder;
+    private final AuditLogBrowser auditLogBrowser;
+    private final ChronologicalAuditReader inOrder;
     private final InitiativeHistory history;
     private final AuditNames names;
     private final CommunityCalendar calendar;
     private final JsonMapper json;
 
     OcelExport(
-            AuditLogBrowser desk,
-            EntriesInOrder inOrder,
+            AuditLogBrowser auditLogBrowser,
+            ChronologicalAuditReader inOrder,
             InitiativeHistory history,
             AuditNames names,
             CommunityCalendar calendar,
             JsonMapper json) {
-        this.desk = desk;
+        this.auditLogBrowser = auditLogBrowser;
         this.inOrder = inOrder;
         this.history = history;
         this.names = names;
@@ -124,7 +124,7 @@ public class OcelExport {
     /** Oldest first, because pm4py orders events of the same time as the file does. */
     private Stream<HistoryEntry> entries(Query query) {
         UnaryOperator<HistoryEntry> readable = readable(query);
-        return inOrder.of(new EntriesInOrder.Range(
+        return inOrder.of(new ChronologicalAuditReader.Range(
                         query.initiative == null
                                 ? null
                                 : AuditStream.initiative(query.initiative).name(),
@@ -137,7 +137,7 @@ public class OcelExport {
         if (query.initiative != null) {
             return history.readable(query.initiative);
         }
-        desk.requireAuditor();
+        auditLogBrowser.requireAuditor();
         return UnaryOperator.identity();
     }
 

@@ -3,7 +3,7 @@ package org.hito.statement.web;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import org.hito.assurance.proof.SendProof;
+import org.hito.assurance.proof.ProofZipDownload;
 import org.hito.finance.statement.StatementScope;
 import org.hito.platform.past.TodayOnly;
 import org.hito.platform.web.ExpensiveExport;
@@ -21,9 +21,9 @@ class StatementProofApi {
 
     private final FunderStatements statements;
     private final StatementProofs proofs;
-    private final SendProof send;
+    private final ProofZipDownload send;
 
-    StatementProofApi(FunderStatements statements, StatementProofs proofs, SendProof send) {
+    StatementProofApi(FunderStatements statements, StatementProofs proofs, ProofZipDownload send) {
         this.statements = statements;
         this.proofs = proofs;
         this.send = send;

@@ -54,7 +54,7 @@ class RedFlagsTest {
     RedFlagScanner look;
 
     @Autowired
-    HiddenRedFlags hidden;
+    RedFlagTamperCheck hidden;
 
     @Autowired
     JdbcClient jdbc;

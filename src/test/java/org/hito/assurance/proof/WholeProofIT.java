@@ -56,7 +56,7 @@ class WholeProofIT {
     JdbcTemplate jdbc;
 
     @Autowired
-    GatherProof gather;
+    ProofContentsLoader gather;
 
     @Autowired
     CommunityProofScope everything;

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import org.hito.assurance.finding.Finding;
 import org.hito.assurance.finding.Findings;
-import org.hito.assurance.finding.TakeReview;
+import org.hito.assurance.finding.TakeOverFindingReview;
 import org.hito.platform.CommunityCalendar;
 import org.hito.workflow.task.TaskScope;
 import org.hito.workflow.task.TaskScopes;
@@ -22,10 +22,10 @@ class FindingTasks implements TaskScopes {
     private static final String OWNER = "owner";
 
     private final Findings findings;
-    private final TakeReview review;
+    private final TakeOverFindingReview review;
     private final CommunityCalendar calendar;
 
-    FindingTasks(Findings findings, TakeReview review, CommunityCalendar calendar) {
+    FindingTasks(Findings findings, TakeOverFindingReview review, CommunityCalendar calendar) {
         this.findings = findings;
         this.review = review;
         this.calendar = calendar;

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import org.hito.assurance.finding.Finding;
 import org.hito.assurance.finding.Findings;
 import org.hito.assurance.finding.ReassignFinding;
-import org.hito.assurance.finding.TakeReview;
+import org.hito.assurance.finding.TakeOverFindingReview;
 import org.hito.command.Commands;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
@@ -102,7 +102,7 @@ class FindingPages {
         boolean today = AsOfTime.read() == null;
         model.addAttribute("others", commands.permits(ReassignFinding.class, it) ? handOn.others(it) : List.of());
         model.addAttribute("until", handOn.due(it));
-        model.addAttribute("reviews", commands.permits(TakeReview.class, it));
+        model.addAttribute("reviews", commands.permits(TakeOverFindingReview.class, it));
         model.addAttribute(
                 "gone",
                 today

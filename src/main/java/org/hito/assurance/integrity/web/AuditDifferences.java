@@ -47,7 +47,7 @@ public class AuditDifferences {
 
     private static final int MOST = 10;
 
-    private final DifferenceFormatter words;
+    private final DifferenceFormatter differenceFormatter;
     private final AuditNames auditNames;
     private final RecordCheck check;
     private final SummaryCheck summaries;
@@ -55,14 +55,14 @@ public class AuditDifferences {
     private final KnownDifferences known;
 
     AuditDifferences(
-            DifferenceFormatter words,
+            DifferenceFormatter differenceFormatter,
             AuditNames auditNames,
             RecordCheck check,
             SummaryCheck summaries,
             People people,
             KnownDifferences known) {
         this.known = known;
-        this.words = words;
+        this.differenceFormatter = differenceFormatter;
         this.auditNames = auditNames;
         this.check = check;
         this.summaries = summaries;
@@ -89,7 +89,7 @@ public class AuditDifferences {
         }
         found.addAll(known.on(page));
         return new PageDifferences(
-                !found.isEmpty(), audits && !found.isEmpty() ? words.lines(List.copyOf(found)) : List.of());
+                !found.isEmpty(), audits && !found.isEmpty() ? differenceFormatter.lines(List.copyOf(found)) : List.of());
     }
 
     /**
@@ -107,8 +107,8 @@ public class AuditDifferences {
                 .limit(MOST)
                 .toList();
         boolean audits = isAuditor();
-        Map<EntryRef, DescribedEntry> said = audits ? words.describedEntries(first) : Map.of();
-        Set<EntryRef> spoiled = words.alteredEntries(first.stream()
+        Map<EntryRef, DescribedEntry> describedEntries = audits ? differenceFormatter.describedEntries(first) : Map.of();
+        Set<EntryRef> spoiled = differenceFormatter.alteredEntries(first.stream()
                 .filter(it -> it.seq() > 0)
                 .map(DifferenceFormatter::place)
                 .toList());
@@ -122,7 +122,7 @@ public class AuditDifferences {
                                 spoiled.contains(DifferenceFormatter.place(it)),
                                 spoiled.contains(DifferenceFormatter.place(it))
                                         ? null
-                                        : DifferenceFormatter.sentence(it, said),
+                                        : DifferenceFormatter.sentence(it, describedEntries),
                                 audits ? it.path() : null))
                         .toList(),
                 things.size() - first.size());
@@ -130,7 +130,7 @@ public class AuditDifferences {
 
     /** Both values of an alarm as they were found. Only auditors may read them. */
     public List<Line> values(RecordAlarm alarm) {
-        return isAuditor() ? words.lines(alarm.differences()) : List.of();
+        return isAuditor() ? differenceFormatter.lines(alarm.differences()) : List.of();
     }
 
     /** Whether access to the page was denied. The user must then learn neither that the record exists nor that it was changed. */

@@ -23,14 +23,14 @@ class VerificationPages {
 
     private final IntegrityCheck check;
     private final InitiativeFrames frames;
-    private final DifferenceFormatter words;
+    private final DifferenceFormatter differenceFormatter;
     private final SearchIndexCheck search;
 
     VerificationPages(
-            IntegrityCheck check, InitiativeFrames frames, DifferenceFormatter words, SearchIndexCheck search) {
+            IntegrityCheck check, InitiativeFrames frames, DifferenceFormatter differenceFormatter, SearchIndexCheck search) {
         this.check = check;
         this.frames = frames;
-        this.words = words;
+        this.differenceFormatter = differenceFormatter;
         this.search = search;
     }
 
@@ -41,7 +41,7 @@ class VerificationPages {
         Integrity integrity = check.initiative(frame.id(), frame.path());
         model.addAttribute("initiative", frame);
         model.addAttribute("integrity", integrity);
-        model.addAttribute("differences", words.lines(integrity.differences()));
+        model.addAttribute("differences", differenceFormatter.lines(integrity.differences()));
         return "assurance/verification";
     }
 
@@ -61,7 +61,7 @@ class VerificationPages {
                                 chains.stream().filter(Verdict::whole).flatMap(it -> it.mended().stream()),
                                 repaired.stream())
                         .toList());
-        model.addAttribute("differences", words.lines(result.differences()));
+        model.addAttribute("differences", differenceFormatter.lines(result.differences()));
         return "assurance/audit-verification";
     }
 }

@@ -4,7 +4,7 @@ import io.swagger.v3.oas.annotations.Operation;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import org.hito.assurance.proof.Proofs;
-import org.hito.assurance.proof.SendProof;
+import org.hito.assurance.proof.ProofZipDownload;
 import org.hito.platform.Ids;
 import org.hito.platform.past.TodayOnly;
 import org.hito.platform.web.ExpensiveExport;
@@ -19,9 +19,9 @@ class ProofApi {
     private static final String ZIP = "application/zip";
 
     private final Proofs proofs;
-    private final SendProof send;
+    private final ProofZipDownload send;
 
-    ProofApi(Proofs proofs, SendProof send) {
+    ProofApi(Proofs proofs, ProofZipDownload send) {
         this.proofs = proofs;
         this.send = send;
     }

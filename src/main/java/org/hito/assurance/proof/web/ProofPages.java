@@ -4,7 +4,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import org.hito.assurance.proof.Proofs;
 import org.hito.assurance.proof.Proofs.Proof;
-import org.hito.assurance.proof.web.OfferProof.Paths;
+import org.hito.assurance.proof.web.ProofPageSupport.Paths;
 import org.hito.command.NotACommand;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.platform.Ids;
@@ -26,10 +26,10 @@ class ProofPages {
     private static final Paths EVERYTHING = Paths.below("/audit");
 
     private final Proofs proofs;
-    private final OfferProof offer;
+    private final ProofPageSupport offer;
     private final InitiativeFrames frames;
 
-    ProofPages(Proofs proofs, OfferProof offer, InitiativeFrames frames) {
+    ProofPages(Proofs proofs, ProofPageSupport offer, InitiativeFrames frames) {
         this.proofs = proofs;
         this.offer = offer;
         this.frames = frames;

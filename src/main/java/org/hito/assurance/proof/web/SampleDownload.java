@@ -4,7 +4,7 @@ import io.swagger.v3.oas.annotations.Operation;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.time.LocalDate;
-import org.hito.assurance.proof.ProofOfSample;
+import org.hito.assurance.proof.SampleProofWriter;
 import org.hito.assurance.search.SampleQuery;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.web.ExpensiveExport;
@@ -20,11 +20,11 @@ class SampleDownload {
 
     private static final String ZIP = "application/zip";
 
-    private final ProofOfSample sample;
-    private final OfferProof offer;
+    private final SampleProofWriter sample;
+    private final ProofPageSupport offer;
     private final CommunityCalendar calendar;
 
-    SampleDownload(ProofOfSample sample, OfferProof offer, CommunityCalendar calendar) {
+    SampleDownload(SampleProofWriter sample, ProofPageSupport offer, CommunityCalendar calendar) {
         this.sample = sample;
         this.offer = offer;
         this.calendar = calendar;
@@ -43,6 +43,6 @@ class SampleDownload {
             HttpServletResponse response)
             throws IOException {
         var criteria = new SampleQuery(seed, size, from, to).asked(calendar);
-        offer.download(PathsOfSample.of(criteria), sample.of(criteria), response);
+        offer.download(SampleProofUrls.of(criteria), sample.of(criteria), response);
     }
 }

@@ -1,6 +1,6 @@
 package org.hito.assurance.proof.web;
 
-import org.hito.assurance.proof.ProofOfSample;
+import org.hito.assurance.proof.SampleProofWriter;
 import org.hito.assurance.search.DecisionSample;
 import org.hito.assurance.search.SampleQuery;
 import org.hito.command.NotACommand;
@@ -16,11 +16,11 @@ import org.springframework.web.bind.annotation.RequestParam;
 @Controller
 class SampleProofPages {
 
-    private final ProofOfSample sample;
-    private final OfferProof offer;
+    private final SampleProofWriter sample;
+    private final ProofPageSupport offer;
     private final CommunityCalendar calendar;
 
-    SampleProofPages(ProofOfSample sample, OfferProof offer, CommunityCalendar calendar) {
+    SampleProofPages(SampleProofWriter sample, ProofPageSupport offer, CommunityCalendar calendar) {
         this.sample = sample;
         this.offer = offer;
         this.calendar = calendar;
@@ -29,7 +29,7 @@ class SampleProofPages {
     @GetMapping("/audit/sample/proof")
     String ofSample(@RequestParam String seed, SampleQuery named, Model model) {
         DecisionSample.Criteria criteria = named.asked(calendar);
-        return offer.page(PathsOfSample.of(criteria), sample.of(criteria), model);
+        return offer.page(SampleProofUrls.of(criteria), sample.of(criteria), model);
     }
 
     @PostMapping("/audit/sample/proof")
@@ -37,6 +37,6 @@ class SampleProofPages {
     @NotACommand(value = NotACommand.Reason.READ_ONLY, api = "GET /api/audit/sample.zip")
     String makeOfSample(@RequestParam String seed, SampleQuery named) {
         DecisionSample.Criteria criteria = named.asked(calendar);
-        return offer.make(PathsOfSample.of(criteria), sample.of(criteria));
+        return offer.make(SampleProofUrls.of(criteria), sample.of(criteria));
     }
 }

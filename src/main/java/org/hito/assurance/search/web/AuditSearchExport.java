@@ -80,7 +80,7 @@ class AuditSearchExport {
     private void lines(List<DescribedEntry> page, PrintWriter out) {
         Map<String, String> histories =
                 names.streamLabels(page.stream().map(it -> it.entry().stream()).toList());
-        List<List<@Nullable Object>> told =
+        List<List<@Nullable Object>> factCells =
                 facts.of(page.stream().map(DescribedEntry::entry).toList());
         for (int n = 0; n < page.size(); n++) {
             DescribedEntry it = page.get(n);
@@ -93,7 +93,7 @@ class AuditSearchExport {
             cells.add(it.sentence());
             cells.add(histories.get(it.entry().stream()));
             cells.add(it.entry().seq());
-            cells.addAll(told.get(n));
+            cells.addAll(factCells.get(n));
             cells.add(it.entry().hash());
             out.write(Csv.downloadLine(cells.toArray()));
         }
@@ -107,9 +107,9 @@ class AuditSearchExport {
     }
 
     /** Starts the download. Call it only after all checks that can reject the request. */
-    private PrintWriter begin(AuditSearchQuery asked, String format, String type, HttpServletResponse response)
+    private PrintWriter begin(AuditSearchQuery searchQuery, String format, String type, HttpServletResponse response)
             throws IOException {
-        String query = asked.query();
+        String query = searchQuery.query();
         reading.exported("/audit/search" + (query.isEmpty() ? "" : "?" + query), format);
         response.setContentType(type);
         response.setCharacterEncoding(StandardCharsets.UTF_8);

@@ -11,11 +11,11 @@ import org.springdoc.core.customizers.GlobalOpenApiCustomizer;
 import org.springframework.stereotype.Component;
 
 /**
- * Adds to the OpenAPI document the field {@code integrityWarning}, which {@link ApiWarnings} puts in responses and in their
+ * Adds to the OpenAPI document the field {@code integrityWarning}, which {@link IntegrityWarningAdvice} puts in responses and in their
  * listed records.
  */
 @Component
-class ApiWarningFields implements GlobalOpenApiCustomizer {
+class IntegrityWarningOpenApiCustomizer implements GlobalOpenApiCustomizer {
 
     @Override
     public void customise(OpenAPI document) {

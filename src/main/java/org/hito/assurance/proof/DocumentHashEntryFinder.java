@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Finds the audit entries that record the hashes of the documents in a proof (a ZIP file that auditors verify offline). The
  * first entry that records a document's hash counts.
  */
-final class SealFinder {
+final class DocumentHashEntryFinder {
 
     private static final String SHA256 = "sha256";
     private static final String SEALED = "model.sealed";
@@ -58,7 +58,7 @@ final class SealFinder {
     /** Forms, models and tables that the entries name with their version. */
     final SortedSet<String> references = new TreeSet<>();
 
-    SealFinder(ProofScope proofScope) {
+    DocumentHashEntryFinder(ProofScope proofScope) {
         this.proofScope = proofScope;
         proofScope.dossiers().stream()
                 .map(Submission::item)
@@ -67,23 +67,23 @@ final class SealFinder {
     }
 
     /** Collects the entry's seals. Returns whether it has any, in which case a signed checkpoint must cover it. */
-    boolean find(AuditStream stream, HistoryEntry entry, boolean told) {
-        if (told && entry.reference() != null) {
+    boolean find(AuditStream stream, HistoryEntry entry, boolean disclosed) {
+        if (disclosed && entry.reference() != null) {
             references.add(entry.reference());
         }
-        if (told) {
+        if (disclosed) {
             Ids.find(value(entry, "project")).ifPresent(it -> attached(entry, it));
         }
-        if (told || entry.event().equals(ANSWERED)) {
+        if (disclosed || entry.event().equals(ANSWERED)) {
             used(stream, entry);
         }
         return switch (entry.event()) {
             case "document.uploaded" -> file(stream, entry);
             case "initiative.milestone-submitted" ->
                 items.contains(value(entry, "item")) && seal(dossiers, value(entry, "item"), stream, entry);
-            case "council.item-submitted" -> told && given(stream, entry);
-            case "model.deployed" -> told && seal(deployments, value(entry, SHA256), stream, entry);
-            case SEALED -> told && models(stream, entry);
+            case "council.item-submitted" -> disclosed && given(stream, entry);
+            case "model.deployed" -> disclosed && seal(deployments, value(entry, SHA256), stream, entry);
+            case SEALED -> disclosed && models(stream, entry);
             default -> false;
         };
     }
@@ -138,15 +138,15 @@ final class SealFinder {
     }
 
     private boolean given(AuditStream stream, HistoryEntry entry) {
-        if (entry.data() != null && entry.data().get("papers") instanceof List<?> papers) {
-            for (int i = 0; i < papers.size(); i++) {
-                if (papers.get(i) instanceof Map<?, ?> paper) {
+        if (entry.data() != null && entry.data().get("papers") instanceof List<?> documents) {
+            for (int i = 0; i < documents.size(); i++) {
+                if (documents.get(i) instanceof Map<?, ?> document) {
                     given(
                             stream,
                             entry,
-                            paper.get("name"),
-                            Objects.toString(paper.get("path"), null),
-                            paper.get(SHA256),
+                            document.get("name"),
+                            Objects.toString(document.get("path"), null),
+                            document.get(SHA256),
                             "data/papers/" + i + "/" + SHA256);
                 }
             }

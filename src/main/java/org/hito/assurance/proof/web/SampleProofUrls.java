@@ -7,12 +7,12 @@ import org.springframework.web.util.UriComponentsBuilder;
  * Builds the URLs for downloading the proof (a ZIP file that auditors verify offline) of a sample of decisions. A sample has
  * no id, so the URLs contain its criteria.
  */
-final class PathsOfSample {
+final class SampleProofUrls {
 
-    private PathsOfSample() {}
+    private SampleProofUrls() {}
 
-    static OfferProof.Paths of(DecisionSample.Criteria criteria) {
-        return new OfferProof.Paths(
+    static ProofPageSupport.Paths of(DecisionSample.Criteria criteria) {
+        return new ProofPageSupport.Paths(
                 path("/audit/sample", criteria),
                 path("/audit/sample/proof", criteria),
                 path("/audit/sample.zip", criteria));

@@ -6,7 +6,7 @@ import org.hito.assurance.proof.PreparedProofs;
 import org.hito.assurance.proof.PreparedProofs.PreparedProof;
 import org.hito.assurance.proof.Proofs;
 import org.hito.assurance.proof.Proofs.Proof;
-import org.hito.assurance.proof.SendProof;
+import org.hito.assurance.proof.ProofZipDownload;
 import org.hito.identity.People;
 import org.springframework.stereotype.Component;
 import org.springframework.ui.Model;
@@ -16,7 +16,7 @@ import org.springframework.ui.Model;
  * so that the page can show its hash before the download.
  */
 @Component
-class OfferProof {
+class ProofPageSupport {
 
     /**
      * The URLs of a proof.
@@ -34,10 +34,10 @@ class OfferProof {
 
     private final Proofs proofs;
     private final PreparedProofs shelf;
-    private final SendProof send;
+    private final ProofZipDownload send;
     private final People people;
 
-    OfferProof(Proofs proofs, PreparedProofs shelf, SendProof send, People people) {
+    ProofPageSupport(Proofs proofs, PreparedProofs shelf, ProofZipDownload send, People people) {
         this.proofs = proofs;
         this.shelf = shelf;
         this.send = send;

@@ -15,14 +15,14 @@ import org.springframework.stereotype.Component;
  * ordinary table, so the database owner could delete rows from it.
  */
 @Component
-class HiddenRedFlags implements RecordDeclaration, AuditDerivedLists {
+class RedFlagTamperCheck implements RecordDeclaration, AuditDerivedLists {
 
     /** The time limit for an immediate rescan. The daily scan covers the rest. */
     private static final Duration WHILE_WAITING = Duration.ofSeconds(5);
 
     private final RedFlagScanner look;
 
-    HiddenRedFlags(RedFlagScanner look) {
+    RedFlagTamperCheck(RedFlagScanner look) {
         this.look = look;
     }
 

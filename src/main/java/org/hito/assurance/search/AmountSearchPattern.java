@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * Searches for a number typed with any separators: "42.000.000", "42,000,000", "42 000 000". It matches exactly that number,
  * whether the audit log stores it as plain digits or within free text in another format.
  */
-final class TypedAmount {
+final class AmountSearchPattern {
 
     /** Spaces also separate words, so these numbers are extracted before the text is split. */
     static final Pattern SPACED = Pattern.compile(
@@ -24,7 +24,7 @@ final class TypedAmount {
     private static final String BETWEEN = "[.,'’ \\u00a0\\u202f]";
     private static final String NO_MORE = "(?![.,]?[0-9])";
 
-    private TypedAmount() {}
+    private AmountSearchPattern() {}
 
     /**
      * Returns a PostgreSQL regular expression that finds the number in the text of entries, or null if the input is not such

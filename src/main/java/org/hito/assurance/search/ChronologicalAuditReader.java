@@ -18,7 +18,7 @@ import org.springframework.stereotype.Component;
 
 /** Reads audit entries by time, oldest first and page by page. The caller checks permissions. */
 @Component
-class EntriesInOrder {
+class ChronologicalAuditReader {
 
     /**
      * Which entries to read; nulls leave a side open.
@@ -31,7 +31,7 @@ class EntriesInOrder {
     private final JdbcClient jdbc;
     private final History history;
 
-    EntriesInOrder(JdbcClient jdbc, History history) {
+    ChronologicalAuditReader(JdbcClient jdbc, History history) {
         this.jdbc = jdbc;
         this.history = history;
     }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
-import org.hito.assurance.proof.SealFinder.SubmittedDocument;
+import org.hito.assurance.proof.DocumentHashEntryFinder.SubmittedDocument;
 import org.hito.audit.AuditStream;
 import org.hito.audit.HistoryEntry;
 import org.hito.platform.ActingUser;
@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Checks that each document submitted to a body is found, even if others have the same title or content. */
-class SealFinderTest {
+class DocumentHashEntryFinderTest {
 
     private static final AuditStream STREAM = AuditStream.initiative(UUID.randomUUID());
     private static final String SAME = "a".repeat(64);
     private static final String OTHER = "b".repeat(64);
 
-    private final SealFinder seals = new SealFinder(new ProofScope(
+    private final DocumentHashEntryFinder seals = new DocumentHashEntryFinder(new ProofScope(
             "Todo",
             "todo",
             new TreeMap<>(Comparator.comparing(AuditStream::name)),

@@ -14,9 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.springframework.mock.web.MockHttpServletResponse;
 
 /** Checks that a proof is sent completely or not at all. */
-class SendProofTest {
+class ProofZipDownloadTest {
 
-    private final SendProof send = new SendProof(mock(AuditReadFilter.class));
+    private final ProofZipDownload send = new ProofZipDownload(mock(AuditReadFilter.class));
     private final Proof proof = mock(Proof.class);
     private final MockHttpServletResponse response = new MockHttpServletResponse();
 

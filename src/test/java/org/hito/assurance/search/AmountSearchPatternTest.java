@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that a search finds a number in any notation, and no other number with the same digits. */
-class TypedAmountTest {
+class AmountSearchPatternTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"42.000.000", "42,000,000", "42 000 000", "42'000.000", "42.000.000,00"})
@@ -56,7 +56,7 @@ class TypedAmountTest {
     @ParameterizedTest
     @ValueSource(strings = {"42000000", "2027-03-12", "PR-2026-012", "127.0.0.1", "10:30", "4.20.000", "901.901.507-1"})
     void whatIsNoSuchNumberIsAWord(String typed) {
-        assertThat(TypedAmount.pattern(typed, ',')).isNull();
+        assertThat(AmountSearchPattern.pattern(typed, ',')).isNull();
     }
 
     /** Entries store the currency in a separate field, or not at all. */
@@ -72,15 +72,15 @@ class TypedAmountTest {
             })
     void aCurrencyBesideAnAmountIsNotLookedFor(String typed) {
         assertThat(parts(typed)).hasSize(1).allSatisfy(it -> assertThat(it.amount())
-                .isEqualTo(TypedAmount.pattern("42.000.000", ',')));
-        assertThat(parts("en pesos")).extracting(TypedText.Part::plain).containsExactly("pesos");
+                .isEqualTo(AmountSearchPattern.pattern("42.000.000", ',')));
+        assertThat(parts("en pesos")).extracting(AuditSearchTextParser.Part::plain).containsExactly("pesos");
     }
 
-    private static List<TypedText.Part> parts(String typed) {
-        return TypedText.parts(typed, Locale.forLanguageTag("es"), ZoneOffset.UTC);
+    private static List<AuditSearchTextParser.Part> parts(String typed) {
+        return AuditSearchTextParser.parts(typed, Locale.forLanguageTag("es"), ZoneOffset.UTC);
     }
 
     private static Pattern pattern(String typed, char point) {
-        return Pattern.compile(String.valueOf(TypedAmount.pattern(typed, point)));
+        return Pattern.compile(String.valueOf(AmountSearchPattern.pattern(typed, point)));
     }
 }

@@ -31,7 +31,7 @@ import tools.jackson.databind.node.ObjectNode;
  * list. It marks only data that the caller receives anyway.
  */
 @ControllerAdvice
-class ApiWarnings implements ResponseBodyAdvice<Object> {
+class IntegrityWarningAdvice implements ResponseBodyAdvice<Object> {
 
     private static final String API = "/api";
     private static final String INTACT = "intact";
@@ -41,7 +41,7 @@ class ApiWarnings implements ResponseBodyAdvice<Object> {
     private final CurrentUser currentUser;
     private final JsonMapper json;
 
-    ApiWarnings(KnownDifferences known, CurrentUser currentUser, JsonMapper json) {
+    IntegrityWarningAdvice(KnownDifferences known, CurrentUser currentUser, JsonMapper json) {
         this.known = known;
         this.currentUser = currentUser;
         this.json = json;

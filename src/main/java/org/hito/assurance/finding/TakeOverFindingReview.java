@@ -21,7 +21,7 @@ import org.hito.workflow.task.TaskOperations;
         page = "/findings/{id}/review",
         operation = "finding_review",
         notice = "finding.review-taken")
-public class TakeReview implements ButtonCommand<Finding, Finding> {
+public class TakeOverFindingReview implements ButtonCommand<Finding, Finding> {
 
     private static final String OWNER = "owner";
     private static final String JUDGE = "UserTask_JudgeAnswer";
@@ -30,7 +30,7 @@ public class TakeReview implements ButtonCommand<Finding, Finding> {
     private final TaskOperations tasks;
     private final People people;
 
-    TakeReview(FindingAuditWriter auditLog, TaskOperations tasks, People people) {
+    TakeOverFindingReview(FindingAuditWriter auditLog, TaskOperations tasks, People people) {
         this.auditLog = auditLog;
         this.tasks = tasks;
         this.people = people;

@@ -12,11 +12,11 @@ import org.springframework.stereotype.Component;
 
 /** Sends a proof (a ZIP file that auditors verify offline) as an HTTP download, and records the export in the audit log. */
 @Component
-public class SendProof {
+public class ProofZipDownload {
 
     private final AuditReadFilter reading;
 
-    SendProof(AuditReadFilter reading) {
+    ProofZipDownload(AuditReadFilter reading) {
         this.reading = reading;
     }
 

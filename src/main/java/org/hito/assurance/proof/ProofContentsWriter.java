@@ -27,7 +27,7 @@ import tools.jackson.databind.json.JsonMapper;
  * {@code proof/README.txt}, which every proof includes.
  */
 @Component
-class WriteProof {
+class ProofContentsWriter {
 
     private static final List<Locale> LANGUAGES = List.of(Locale.forLanguageTag("es"), Locale.ENGLISH);
 
@@ -38,7 +38,7 @@ class WriteProof {
     private final TransactionTemplate transaction;
     private final JsonMapper json;
 
-    WriteProof(
+    ProofContentsWriter(
             Checkpoints checkpoints,
             HashedEntries entries,
             ProofHtmlWriter pages,

@@ -17,17 +17,17 @@ import org.springframework.stereotype.Component;
 
 /** Finds the evidence files of a matter that was submitted to a council. */
 @Component
-class FilesOfItem {
+class MatterEvidenceFinder {
 
     private static final Pattern NAMED = Pattern.compile("\"([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})\"");
 
     private final FrozenDossiers dossiers;
-    private final List<FrozenDocuments> papers;
+    private final List<FrozenDocuments> frozenDocuments;
     private final ConditionList conditions;
 
-    FilesOfItem(FrozenDossiers dossiers, List<FrozenDocuments> papers, ConditionList conditions) {
+    MatterEvidenceFinder(FrozenDossiers dossiers, List<FrozenDocuments> frozenDocuments, ConditionList conditions) {
         this.dossiers = dossiers;
-        this.papers = papers;
+        this.frozenDocuments = frozenDocuments;
         this.conditions = conditions;
     }
 
@@ -35,14 +35,14 @@ class FilesOfItem {
      * The ids of the files that the body received, that its dossier, sheets, plans and reports mention, and that show that
      * conditions were met. The result also contains other ids that those documents mention.
      */
-    Set<String> of(Item item, List<Round> asked) {
-        Stream<String> shown = conditions.ofRounds(asked.stream().map(Round::id).toList()).stream()
+    Set<String> of(Item item, List<Round> itemRounds) {
+        Stream<String> shown = conditions.ofRounds(itemRounds.stream().map(Round::id).toList()).stream()
                 .map(TrackedCondition::evidence)
                 .filter(Objects::nonNull)
                 .flatMap(it -> it.documents().stream());
         Stream<String> named = Stream.concat(
                         dossiers.ofItem(item.id()).map(FrozenDossier::content).stream(),
-                        item.papers().stream().flatMap(itemDocument -> papers.stream()
+                        item.papers().stream().flatMap(itemDocument -> frozenDocuments.stream()
                                 .flatMap(it -> it.text(itemDocument.href()).stream())))
                 .flatMap(it -> NAMED.matcher(it).results())
                 .map(it -> it.group(1));

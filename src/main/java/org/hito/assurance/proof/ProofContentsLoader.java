@@ -27,26 +27,26 @@ import org.springframework.transaction.support.TransactionTemplate;
  * snapshot, so that concurrent commits do not appear as differences.
  */
 @Component
-class GatherProof {
+class ProofContentsLoader {
 
     /** Files are hashed only once, when they are written. */
     private static final String FILE = "file";
 
     private final HashedEntries entries;
     private final AuditedValueReader records;
-    private final ProofDocuments papers;
+    private final ProofDocuments proofDocuments;
     private final ProofModels models;
     private final TransactionTemplate moment;
 
-    GatherProof(
+    ProofContentsLoader(
             HashedEntries entries,
             AuditedValueReader records,
-            ProofDocuments papers,
+            ProofDocuments proofDocuments,
             ProofModels models,
             PlatformTransactionManager transactions) {
         this.entries = entries;
         this.records = records;
-        this.papers = papers;
+        this.proofDocuments = proofDocuments;
         this.models = models;
         this.moment = new TransactionTemplate(transactions);
         moment.setIsolationLevel(TransactionDefinition.ISOLATION_REPEATABLE_READ);
@@ -70,14 +70,14 @@ class GatherProof {
     private final class Gathering {
 
         private ProofScope proofScope;
-        private final SealFinder seals;
+        private final DocumentHashEntryFinder seals;
         private final DisclosedEntries chosen = new DisclosedEntries();
         private final Map<String, Long> needed = new HashMap<>();
         private final Map<AuditStream, Instant> since = new HashMap<>();
 
         Gathering(ProofScope proofScope) {
             this.proofScope = proofScope;
-            this.seals = new SealFinder(proofScope);
+            this.seals = new DocumentHashEntryFinder(proofScope);
         }
 
         ProofContents contents(@Nullable Excerpt excerpt) {
@@ -101,7 +101,7 @@ class GatherProof {
                     held.add(withoutValues(it));
                 }
             });
-            List<ProofDocument> all = new ArrayList<>(papers.of(proofScope, seals, held));
+            List<ProofDocument> all = new ArrayList<>(proofDocuments.of(proofScope, seals, held));
             all.addAll(models.of(used, seals));
             if (needed.isEmpty()) {
                 // Even an empty proof needs a checkpoint, whose key signs the list of files.
@@ -110,22 +110,22 @@ class GatherProof {
             return new ProofContents(proofScope, chosen, held, all, needed, since, excerpt);
         }
 
-        private void read(AuditStream stream, Predicate<HistoryEntry> told) {
+        private void read(AuditStream stream, Predicate<HistoryEntry> disclosed) {
             entries.each(
-                    stream, Long.MAX_VALUE, it -> choose(stream, it.entry(), isDisclosed(stream, it.entry(), told)));
+                    stream, Long.MAX_VALUE, it -> choose(stream, it.entry(), isDisclosed(stream, it.entry(), disclosed)));
         }
 
         /** An erasure entry is disclosed if the entry whose values it erased is disclosed. */
-        private boolean isDisclosed(AuditStream stream, HistoryEntry entry, Predicate<HistoryEntry> told) {
-            return EraseValues.erasedIn(entry).map(it -> chosen.has(stream, it)).orElseGet(() -> told.test(entry));
+        private boolean isDisclosed(AuditStream stream, HistoryEntry entry, Predicate<HistoryEntry> disclosed) {
+            return EraseValues.erasedIn(entry).map(it -> chosen.has(stream, it)).orElseGet(() -> disclosed.test(entry));
         }
 
-        private void choose(AuditStream stream, HistoryEntry entry, boolean told) {
+        private void choose(AuditStream stream, HistoryEntry entry, boolean disclosed) {
             since.putIfAbsent(stream, entry.at());
-            if (told) {
+            if (disclosed) {
                 chosen.add(stream, entry.seq());
             }
-            if (seals.find(stream, entry, told) || told) {
+            if (seals.find(stream, entry, disclosed) || disclosed) {
                 needed.merge(stream.name(), entry.seq(), Math::max);
             }
         }

@@ -43,7 +43,7 @@ import org.thymeleaf.context.Context;
  * user.
  */
 @Component
-public class ProofOfSample {
+public class SampleProofWriter {
 
     private static final List<Locale> LANGUAGES = List.of(Locale.forLanguageTag("es"), Locale.ENGLISH);
 
@@ -69,7 +69,7 @@ public class ProofOfSample {
     private final MessageSource messages;
     private final DateFormatter dateFormatter;
 
-    ProofOfSample(
+    SampleProofWriter(
             DecisionSample sample,
             Proofs proofs,
             Checkpoints checkpoints,

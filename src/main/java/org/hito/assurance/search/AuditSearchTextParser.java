@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Splits an auditor's search text, typed or copied from a page, into terms. It strips punctuation and converts dates and
  * amounts to the format that the audit log stores.
  */
-final class TypedText {
+final class AuditSearchTextParser {
 
     /**
      * @param plain in lower case and without accents
@@ -55,7 +55,7 @@ final class TypedText {
 
     private static final int MOST = 12;
 
-    private TypedText() {}
+    private AuditSearchTextParser() {}
 
     /**
      * Drops short linking words if there are other terms, and currencies next to amounts. Of very many terms, only the
@@ -73,21 +73,21 @@ final class TypedText {
         }
         days.appendTail(rest);
         char point = DecimalFormatSymbols.getInstance(locale).getDecimalSeparator();
-        String others = TypedAmount.SPACED.matcher(rest).replaceAll(found -> {
-            parts.add(new Part(found.group(), List.of(), TypedAmount.pattern(found.group(), point)));
+        String others = AmountSearchPattern.SPACED.matcher(rest).replaceAll(found -> {
+            parts.add(new Part(found.group(), List.of(), AmountSearchPattern.pattern(found.group(), point)));
             return " ";
         });
         Arrays.stream(APART.split(others))
                 .map(it -> AROUND.matcher(it).replaceAll(""))
                 .filter(it -> !it.isEmpty())
-                .map(it -> new Part(it, List.of(), TypedAmount.pattern(it, point)))
+                .map(it -> new Part(it, List.of(), AmountSearchPattern.pattern(it, point)))
                 .forEach(parts::add);
         boolean amounts = parts.stream().anyMatch(it -> it.amount != null);
-        List<Part> telling = parts.stream()
+        List<Part> significant = parts.stream()
                 .filter(it -> !LINKING.matcher(it.plain).matches())
                 .filter(it -> !amounts || !CURRENCY.matcher(it.plain).matches())
                 .toList();
-        return (telling.isEmpty() ? asTyped(rest, parts) : telling)
+        return (significant.isEmpty() ? asTyped(rest, parts) : significant)
                 .stream()
                         .distinct()
                         .sorted(Comparator.comparingInt(it -> -it.plain.length()))
@@ -117,21 +117,21 @@ final class TypedText {
     }
 
     /** Parses "3 abr 2025" or "3 abr 2025, 14:05". The audit log stores times in UTC. */
-    private static Optional<Part> day(Matcher said, Locale locale, ZoneId zone) {
-        int day = Integer.parseInt(said.group(1));
+    private static Optional<Part> day(Matcher matcher, Locale locale, ZoneId zone) {
+        int day = Integer.parseInt(matcher.group(1));
         return Arrays.stream(Month.values())
-                .filter(it -> named(it, said.group(2), locale))
-                .map(it -> YearMonth.of(Integer.parseInt(said.group(3)), it))
+                .filter(it -> named(it, matcher.group(2), locale))
+                .map(it -> YearMonth.of(Integer.parseInt(matcher.group(3)), it))
                 .filter(it -> it.isValidDay(day))
                 .findFirst()
-                .map(it -> new Part(said.group(), List.of(kept(it.atDay(day), said, zone)), null));
+                .map(it -> new Part(matcher.group(), List.of(kept(it.atDay(day), matcher, zone)), null));
     }
 
-    private static String kept(LocalDate day, Matcher said, ZoneId zone) {
-        if (said.group(4) == null || Integer.parseInt(said.group(4)) > 23 || Integer.parseInt(said.group(5)) > 59) {
+    private static String kept(LocalDate day, Matcher matcher, ZoneId zone) {
+        if (matcher.group(4) == null || Integer.parseInt(matcher.group(4)) > 23 || Integer.parseInt(matcher.group(5)) > 59) {
             return day.toString();
         }
-        LocalTime time = LocalTime.of(Integer.parseInt(said.group(4)), Integer.parseInt(said.group(5)));
+        LocalTime time = LocalTime.of(Integer.parseInt(matcher.group(4)), Integer.parseInt(matcher.group(5)));
         return day.atTime(time)
                 .atZone(zone)
                 .withZoneSameInstant(ZoneOffset.UTC)
