@@ -92,16 +92,16 @@ public class AuditLogVerifier {
     }
 
     private List<Verdict> all() {
-        NotedHeads notedHeads = checkpoints.pinsReadAnew();
+        SavedStreamHeads savedStreamHeads = checkpoints.pinsReadAnew();
         Set<String> names = new LinkedHashSet<>(jdbc.queryForList(
                 "SELECT name FROM audit_stream UNION SELECT DISTINCT stream FROM audit_entry ORDER BY 1",
                 String.class));
-        names.addAll(notedHeads.streams());
+        names.addAll(savedStreamHeads.streams());
         checkpoints.alarms().forEach(it -> names.add(it.stream()));
         names.remove(AuditLogAlarm.CHECKPOINTS);
         CommitsSinceCheckpoint commitsSinceCheckpoint = checkpoints.appended();
         List<StreamResult> walked = names.stream()
-                .map(name -> walk(name, notedHeads, commitsSinceCheckpoint))
+                .map(name -> walk(name, savedStreamHeads, commitsSinceCheckpoint))
                 .toList();
         saveAlarms(walked, commitsSinceCheckpoint);
         List<Verdict> verdicts =
@@ -127,9 +127,9 @@ public class AuditLogVerifier {
     /** @param problems the problems found by this verification */
     private record StreamResult(String stream, long entries, List<Problem> problems) {}
 
-    private StreamResult walk(String stream, NotedHeads notedHeads, CommitsSinceCheckpoint commitsSinceCheckpoint) {
+    private StreamResult walk(String stream, SavedStreamHeads savedStreamHeads, CommitsSinceCheckpoint commitsSinceCheckpoint) {
         StreamVerification walk = new StreamVerification(
-                jdbc, json, stream, notedHeads, StreamHead.START, commitsSinceCheckpoint.check());
+                jdbc, json, stream, savedStreamHeads, StreamHead.START, commitsSinceCheckpoint.check());
         List<Problem> problems = walk.problems();
         return new StreamResult(stream, walk.entries(), problems);
     }

@@ -15,11 +15,11 @@ import tools.jackson.databind.json.JsonMapper;
 public class AuditedValueReader {
 
     private final Comparison.Source declared;
-    private final LoggedRecordReader told;
+    private final LoggedRecordReader loggedRecords;
 
     AuditedValueReader(Comparison.Source declared, JdbcTemplate jdbc, JsonMapper json) {
         this.declared = declared;
-        this.told = new LoggedRecordReader(jdbc, json);
+        this.loggedRecords = new LoggedRecordReader(jdbc, json);
     }
 
     /**
@@ -33,7 +33,7 @@ public class AuditedValueReader {
     }
 
     private RecordPairs of(Comparison kind, Collection<String> streams) {
-        RecordPairs pairs = told.of(kind, streams);
+        RecordPairs pairs = loggedRecords.of(kind, streams);
         kind.rows().all().stream()
                 .filter(it -> streams.contains(it.stream().name()))
                 .forEach(pairs::kept);

@@ -174,9 +174,9 @@ class ChainWriter {
                 rows.stream().map(it -> Timestamp.from(it.pending.at())).toArray(Timestamp[]::new);
         String[] kinds =
                 rows.stream().map(it -> it.pending.actor().kind().name()).toArray(String[]::new);
-        @Nullable UUID[] actors = new UUID[n];
+        @Nullable UUID[] actingUserIds = new UUID[n];
         for (int i = 0; i < n; i++) {
-            actors[i] = rows.get(i).pending.actor().person();
+            actingUserIds[i] = rows.get(i).pending.actor().person();
         }
         jdbc.update(
                 APPEND,
@@ -184,7 +184,7 @@ class ChainWriter {
                 seqs,
                 at,
                 kinds,
-                actors,
+                actingUserIds,
                 rows.stream().map(it -> it.pending.entry().event()).toArray(String[]::new),
                 rows.stream().map(Row::leaf).toArray(String[]::new),
                 rows.stream().map(Row::prev).toArray(byte[][]::new),

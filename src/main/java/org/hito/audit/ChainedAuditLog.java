@@ -63,11 +63,11 @@ class ChainedAuditLog implements AuditLog, AuditLog.EngineHistory {
     }
 
     /** An automatic action is attributed to the process. The user who triggered it is stored in the entry's data. */
-    private Pending attributed(AuditEntry entry, ActingUser actor) {
+    private Pending attributed(AuditEntry entry, ActingUser actingUser) {
         var at = clock.instant();
-        return actor.kind() == ActingUser.Kind.PROCESS && actor.person() != null
-                ? new Pending(entry.with("causedBy", actor.person().toString()), ActingUser.PROCESS, at)
-                : new Pending(entry, actor, at);
+        return actingUser.kind() == ActingUser.Kind.PROCESS && actingUser.person() != null
+                ? new Pending(entry.with("causedBy", actingUser.person().toString()), ActingUser.PROCESS, at)
+                : new Pending(entry, actingUser, at);
     }
 
     private Collector pending() {

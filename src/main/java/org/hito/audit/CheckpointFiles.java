@@ -137,10 +137,10 @@ final class CheckpointFiles {
             return run == null ? List.of() : run.last().signers();
         }
 
-        NotedHeads pins() {
-            NotedHeads notedHeads = new NotedHeads();
-            seen.forEach(heads -> heads.forEach(notedHeads::add));
-            return notedHeads;
+        SavedStreamHeads pins() {
+            SavedStreamHeads savedStreamHeads = new SavedStreamHeads();
+            seen.forEach(heads -> heads.forEach(savedStreamHeads::add));
+            return savedStreamHeads;
         }
     }
 
@@ -251,10 +251,10 @@ final class CheckpointFiles {
     SignedCheckpoint read(Path file) {
         try {
             JsonNode kept = json.readTree(file.toFile());
-            String words = kept.path("statement").asString("");
+            String statementText = kept.path("statement").asString("");
             String publicKey = kept.path("publicKey").asString("");
-            return CheckpointKey.signed(publicKey, words, kept.path("signature").asString(""))
-                    ? new SignedCheckpoint(hash(words), publicKey, json.readTree(words))
+            return CheckpointKey.signed(publicKey, statementText, kept.path("signature").asString(""))
+                    ? new SignedCheckpoint(hash(statementText), publicKey, json.readTree(statementText))
                     : null;
         } catch (JacksonException notWhole) {
             return null;
@@ -276,9 +276,9 @@ final class CheckpointFiles {
 
     ExportedCheckpoint seen(String content) {
         JsonNode kept = json.readTree(content);
-        String words = kept.path("statement").asString("");
+        String statementText = kept.path("statement").asString("");
         SignedCheckpoint signed =
-                new SignedCheckpoint(hash(words), kept.path("publicKey").asString(""), json.readTree(words));
+                new SignedCheckpoint(hash(statementText), kept.path("publicKey").asString(""), json.readTree(statementText));
         return new ExportedCheckpoint(content, signed.hash(), signed.heads());
     }
 
@@ -287,16 +287,16 @@ final class CheckpointFiles {
     }
 
     /** Signs a text with the checkpoint key. Checkpoint statements begin differently, so the two cannot be confused. */
-    byte[] sign(String words) {
-        return Base64.getDecoder().decode(key().sign(words));
+    byte[] sign(String statementText) {
+        return Base64.getDecoder().decode(key().sign(statementText));
     }
 
     SignedCheckpoint write(long number, TreeMap<String, Object> statement) {
-        String words = HashChain.canonical(statement);
+        String statementText = HashChain.canonical(statement);
         CheckpointKey key = key();
         TreeMap<String, Object> kept = new TreeMap<>();
-        kept.put("statement", words);
-        kept.put("signature", key.sign(words));
+        kept.put("statement", statementText);
+        kept.put("signature", key.sign(statementText));
         kept.put("publicKey", key.publicKey());
         try {
             Path draft = Files.createTempFile(folder, ".checkpoint", null);
@@ -308,7 +308,7 @@ final class CheckpointFiles {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return new SignedCheckpoint(hash(words), key.publicKey(), json.readTree(words));
+        return new SignedCheckpoint(hash(statementText), key.publicKey(), json.readTree(statementText));
     }
 
     /** Read each time, because the key is lost with its folder if that disappears while Hito runs. */
@@ -316,7 +316,7 @@ final class CheckpointFiles {
         return CheckpointKey.readOrCreate(key);
     }
 
-    private static String hash(String words) {
-        return HexFormat.of().formatHex(HashChain.link(new byte[0], words));
+    private static String hash(String statementText) {
+        return HexFormat.of().formatHex(HashChain.link(new byte[0], statementText));
     }
 }

@@ -52,20 +52,20 @@ final class CheckpointTable {
 
     /** @param content the checkpoint exactly as it was signed */
     void add(SignedCheckpoint signed, String content) {
-        Checkpoints.Checkpoint told = signed.told();
+        Checkpoints.Checkpoint checkpoint = signed.told();
         jdbc.update(
                 "INSERT INTO audit_checkpoint (public_key, number, hash, at) VALUES (?, ?, ?, ?) ON CONFLICT DO NOTHING",
                 signed.publicKey(),
-                told.number(),
-                told.hash(),
-                Timestamp.from(told.at()));
+                checkpoint.number(),
+                checkpoint.hash(),
+                Timestamp.from(checkpoint.at()));
         jdbc.update(
                 """
                 INSERT INTO audit_copy (public_key, number, signed) VALUES (?, ?, ?)
                 ON CONFLICT (public_key) DO UPDATE SET number = excluded.number, signed = excluded.signed
                 """,
                 signed.publicKey(),
-                told.number(),
+                checkpoint.number(),
                 content);
     }
 

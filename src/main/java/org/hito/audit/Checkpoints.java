@@ -154,7 +154,7 @@ public class Checkpoints {
     }
 
     private long proved(String stream, long seq) {
-        NotedHeads noted = pins();
+        SavedStreamHeads noted = pins();
         StreamHead signed = proved.get(stream);
         if (signed == null || signed.seq() >= seq || !continuityCheck.isUnchanged(stream, signed)) {
             signed = lastSigned(stream, seq);
@@ -231,7 +231,7 @@ public class Checkpoints {
         LastCheckpoints run = reading.run();
         // after a flaw nothing is trusted: every stream is verified from its first entry and listed again
         LastCheckpoints known = run != null && run.last().checked() && flaws.isEmpty() ? run : null;
-        NotedHeads notedHeads = pins(reading);
+        SavedStreamHeads savedStreamHeads = pins(reading);
         CommitsSinceCheckpoint commitsSinceCheckpoint = new CommitsSinceCheckpoint(jdbc, reading);
         Map<String, StreamHead> heads = continuityCheck.heads();
         Instant now = clock.instant();
@@ -249,14 +249,14 @@ public class Checkpoints {
         continuityCheck
                 .breaks(
                         known == null ? Map.of() : known.heads(),
-                        notedHeads,
+                        savedStreamHeads,
                         heads,
                         AuditLogAlarm.broken(all),
                         commitsSinceCheckpoint.check(),
                         now)
                 .forEach(it -> add(all, it));
         all.replaceAll(it -> commitsSinceCheckpoint.withSignedAfter(
-                it, Math.max(heads.getOrDefault(it.stream(), StreamHead.START).seq(), notedHeads.last(it.stream()))));
+                it, Math.max(heads.getOrDefault(it.stream(), StreamHead.START).seq(), savedStreamHeads.last(it.stream()))));
         heads.keySet().removeAll(AuditLogAlarm.broken(all));
 
         List<Signer> met = commitsSinceCheckpoint.signers(now);
@@ -264,7 +264,7 @@ public class Checkpoints {
         alarms = List.copyOf(all);
         signers = met;
         looked = now;
-        AuditLogAlarm.broken(all).forEach(it -> log.keep(it, continuityCheck.toKeep(it, notedHeads.of(it))));
+        AuditLogAlarm.broken(all).forEach(it -> log.keep(it, continuityCheck.toKeep(it, savedStreamHeads.of(it))));
         log.drop(covered);
         return signed;
     }
@@ -286,9 +286,9 @@ public class Checkpoints {
             return write(reading, now, null, now.heads);
         }
         Map<String, StreamHead> listed = known.moved(now.heads);
-        StreamHead asked = named == null ? null : now.heads.get(named);
-        if (named != null && asked != null && !names(known.last(), named, asked)) {
-            listed.put(named, asked);
+        StreamHead namedHead = named == null ? null : now.heads.get(named);
+        if (named != null && namedHead != null && !names(known.last(), named, namedHead)) {
+            listed.put(named, namedHead);
         }
         if (listed.isEmpty() && known.last().hasSameState(now.alarms, now.signers, running)) {
             return known.last().told();
@@ -316,12 +316,12 @@ public class Checkpoints {
     }
 
     /** All heads noted outside the database that no later checkpoint proves yet. */
-    synchronized NotedHeads pins() {
+    synchronized SavedStreamHeads pins() {
         return pins(files.read());
     }
 
     /** The same, after reading all underlying files again. A damaged file raises an alarm. */
-    NotedHeads pinsReadAnew() {
+    SavedStreamHeads pinsReadAnew() {
         Instant now = clock.instant();
         List<AuditLogAlarm> changed = files.changed().stream()
                 .map(it ->
@@ -343,10 +343,10 @@ public class Checkpoints {
                 && files.isIntact(alarm.seq());
     }
 
-    private NotedHeads pins(Reading reading) {
-        NotedHeads notedHeads = reading.pins();
-        log.read(notedHeads);
-        return notedHeads;
+    private SavedStreamHeads pins(Reading reading) {
+        SavedStreamHeads savedStreamHeads = reading.pins();
+        log.read(savedStreamHeads);
+        return savedStreamHeads;
     }
 
     private static void add(List<AuditLogAlarm> all, AuditLogAlarm found) {

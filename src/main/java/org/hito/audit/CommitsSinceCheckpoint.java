@@ -33,12 +33,12 @@ final class CommitsSinceCheckpoint {
      * Adds to an alarm the position after which all entries must be signed for the stream to be valid again. If commits were
      * not signed until now, existing entries need no signature.
      *
-     * @param there the number of the last entry that exists or was noted
+     * @param lastSeq the number of the last entry that exists or was noted
      */
-    AuditLogAlarm withSignedAfter(AuditLogAlarm alarm, long there) {
+    AuditLogAlarm withSignedAfter(AuditLogAlarm alarm, long lastSeq) {
         return !alarm.stands() || alarm.signedAfter() != null || alarm.stream().equals(AuditLogAlarm.CHECKPOINTS)
                 ? alarm
-                : alarm.signedAfter(Math.min(proved.applyAsLong(alarm.stream()), there));
+                : alarm.signedAfter(Math.min(proved.applyAsLong(alarm.stream()), lastSeq));
     }
 
     /** All signers seen so far. */

@@ -41,18 +41,18 @@ final class ContinuityCheck {
      * Returns an alarm for each broken stream, with its first flaw.
      *
      * @param known the heads in the last verified checkpoint; a stream that is not among them is verified completely
-     * @param notedHeads all heads noted since, read before the current heads
+     * @param savedStreamHeads all heads noted since, read before the current heads
      * @param marked streams that are already known to be broken
      */
     List<AuditLogAlarm> breaks(
             Map<String, StreamHead> known,
-            NotedHeads notedHeads,
+            SavedStreamHeads savedStreamHeads,
             Map<String, StreamHead> heads,
             Set<String> marked,
             CommitCheck commits,
             Instant now) {
         Set<String> streams = new TreeSet<>(heads.keySet());
-        streams.addAll(notedHeads.streams());
+        streams.addAll(savedStreamHeads.streams());
         streams.removeAll(marked);
         Set<String> replaced = replaced(known);
         List<AuditLogAlarm> breaks = new ArrayList<>();
@@ -60,8 +60,8 @@ final class ContinuityCheck {
             StreamHead from = known.getOrDefault(stream, StreamHead.START);
             if (replaced.contains(stream)) {
                 breaks.add(AuditLogAlarm.found(stream, replaced(stream, from), now));
-            } else if (!from.equals(heads.get(stream)) || notedHeads.last(stream) > from.seq()) {
-                new StreamVerification(jdbc, json, stream, notedHeads, from, commits)
+            } else if (!from.equals(heads.get(stream)) || savedStreamHeads.last(stream) > from.seq()) {
+                new StreamVerification(jdbc, json, stream, savedStreamHeads, from, commits)
                         .problems().stream()
                                 .findFirst()
                                 .ifPresent(it -> breaks.add(AuditLogAlarm.found(stream, it, now)));
@@ -81,9 +81,9 @@ final class ContinuityCheck {
 
     /** The last noted entry that is unchanged, or 0. */
     long lastUnchanged(String stream, Map<Long, Set<String>> noted) {
-        Map<Long, String> standing = storedHashes(stream, noted.keySet());
+        Map<Long, String> hashesBySeq = storedHashes(stream, noted.keySet());
         return noted.entrySet().stream()
-                .filter(it -> it.getValue().equals(Set.of(standing.getOrDefault(it.getKey(), ""))))
+                .filter(it -> it.getValue().equals(Set.of(hashesBySeq.getOrDefault(it.getKey(), ""))))
                 .mapToLong(Map.Entry::getKey)
                 .max()
                 .orElse(0);
@@ -94,9 +94,9 @@ final class ContinuityCheck {
     }
 
     /** The number of the last entry before the first invalid one. */
-    long validUntil(String stream, NotedHeads notedHeads) {
+    long validUntil(String stream, SavedStreamHeads savedStreamHeads) {
         return new StreamVerification(
-                        jdbc, json, stream, notedHeads, StreamHead.START, new CommitCheck(jdbc, it -> Long.MAX_VALUE))
+                        jdbc, json, stream, savedStreamHeads, StreamHead.START, new CommitCheck(jdbc, it -> Long.MAX_VALUE))
                 .problems().stream()
                         .mapToLong(it -> Math.max(0, it.seq() - 1))
                         .min()
@@ -104,15 +104,15 @@ final class ContinuityCheck {
     }
 
     private Map<Long, String> storedHashes(String stream, Set<Long> entries) {
-        Map<Long, String> standing = new HashMap<>();
+        Map<Long, String> hashesBySeq = new HashMap<>();
         jdbc.query(
                 "SELECT seq, encode(hash, 'hex') FROM audit_entry WHERE stream = ? AND seq = ANY (?)",
                 row -> {
-                    standing.put(row.getLong(1), row.getString(2));
+                    hashesBySeq.put(row.getLong(1), row.getString(2));
                 },
                 stream,
                 entries.toArray(Long[]::new));
-        return standing;
+        return hashesBySeq;
     }
 
     /**
@@ -120,11 +120,11 @@ final class ContinuityCheck {
      * the earlier ones.
      */
     Map<Long, Set<String>> toKeep(String stream, NavigableMap<Long, Set<String>> noted) {
-        Map<Long, String> standing = storedHashes(stream, noted.keySet());
+        Map<Long, String> hashesBySeq = storedHashes(stream, noted.keySet());
         Map<Long, Set<String>> kept = new TreeMap<>();
         boolean last = true;
         for (Map.Entry<Long, Set<String>> one : noted.descendingMap().entrySet()) {
-            boolean fits = one.getValue().equals(Set.of(standing.getOrDefault(one.getKey(), "")));
+            boolean fits = one.getValue().equals(Set.of(hashesBySeq.getOrDefault(one.getKey(), "")));
             if (!fits || last) {
                 kept.put(one.getKey(), one.getValue());
             }

@@ -56,10 +56,10 @@ public class EntryCheck {
                 },
                 places.stream().map(EntryRef::stream).toArray(String[]::new),
                 places.stream().map(EntryRef::seq).toArray(Long[]::new));
-        Set<EntryRef> asked = new HashSet<>(places);
+        Set<EntryRef> requested = new HashSet<>(places);
         values.forEach((stream, check) -> unexplained(stream, check).stream()
                 .map(it -> new EntryRef(stream, it))
-                .filter(asked::contains)
+                .filter(requested::contains)
                 .forEach(it -> flaws.putIfAbsent(it, Flaw.VALUE_MISSING)));
         return flaws;
     }

@@ -19,10 +19,10 @@ import tools.jackson.databind.json.JsonMapper;
 record EntryRow(long seq, JsonNode leaf, List<Flaw> flaws) {
 
     static EntryRow of(ResultSet row, JsonMapper json) throws SQLException {
-        String words = row.getString("leaf");
-        JsonNode leaf = parsed(words, json);
+        String leafText = row.getString("leaf");
+        JsonNode leaf = parsed(leafText, json);
         List<Flaw> flaws = new ArrayList<>();
-        if (!Arrays.equals(HashChain.link(row.getBytes("prev"), words), row.getBytes("hash"))) {
+        if (!Arrays.equals(HashChain.link(row.getBytes("prev"), leafText), row.getBytes("hash"))) {
             flaws.add(Flaw.HASH_DIFFERS);
         }
         if (!columnsFit(row, leaf)) {
@@ -40,14 +40,14 @@ record EntryRow(long seq, JsonNode leaf, List<Flaw> flaws) {
     }
 
     private static boolean columnsFit(ResultSet row, JsonNode leaf) throws SQLException {
-        String actor = row.getString("actor");
+        String actingUserId = row.getString("actor");
         return row.getString("stream").equals(leaf.path("stream").asString(""))
                 && row.getLong("seq") == leaf.path("seq").asLong(0)
                 && row.getString("event").equals(leaf.path("event").asString(""))
                 && row.getString("actor_kind").equals(leaf.path("actorKind").asString(""))
-                && (actor == null
+                && (actingUserId == null
                         ? leaf.path("actor").isNull()
-                        : actor.equals(leaf.path("actor").asString("")))
+                        : actingUserId.equals(leaf.path("actor").asString("")))
                 && row.getTimestamp("at")
                         .toInstant()
                         .toString()

@@ -85,8 +85,8 @@ public class EraseValues {
     }
 
     /** @param staying events whose entries stay unchanged, except for the voter's name */
-    public List<Occurrence> find(ErasureTerms words, List<String> staying) {
-        return changes(words, staying).stream().map(Change::found).toList();
+    public List<Occurrence> find(ErasureTerms terms, List<String> staying) {
+        return changes(terms, staying).stream().map(Change::found).toList();
     }
 
     /**
@@ -94,9 +94,9 @@ public class EraseValues {
      * @return the entries from which something was erased
      */
     @Transactional(propagation = Propagation.MANDATORY)
-    public List<Occurrence> erase(ErasureTerms words, List<String> staying, Map<String, String> why) {
+    public List<Occurrence> erase(ErasureTerms terms, List<String> staying, Map<String, String> why) {
         jdbc.query("SELECT pg_advisory_xact_lock(hashtext('audit.erase'))", row -> {});
-        List<Change> changes = changes(words, staying);
+        List<Change> changes = changes(terms, staying);
         for (Change change : changes) {
             AuditEntry entry = AuditEntry.of(new AuditStream(change.found.stream), ValueCheck.ERASED)
                     .with("entry", change.found.seq)
@@ -117,8 +117,8 @@ public class EraseValues {
         return changes.stream().map(Change::found).toList();
     }
 
-    private List<Change> changes(ErasureTerms words, List<String> staying) {
-        String[] likely = words.likePatterns();
+    private List<Change> changes(ErasureTerms terms, List<String> staying) {
+        String[] likely = terms.likePatterns();
         return likely.length == 0
                 ? List.of()
                 : jdbc
@@ -129,7 +129,7 @@ public class EraseValues {
                                   FROM audit_entry e JOIN audit_value v USING (stream, seq) WHERE lower(v.data) LIKE ANY (?)) it
                                 WHERE NOT stays OR position('"voter":' IN data) > 0 ORDER BY stream, seq
                                 """,
-                                (row, n) -> change(row, words),
+                                (row, n) -> change(row, terms),
                                 staying.toArray(String[]::new),
                                 likely)
                         .stream()
@@ -137,17 +137,17 @@ public class EraseValues {
                         .toList();
     }
 
-    private Change change(ResultSet row, ErasureTerms words) throws SQLException {
+    private Change change(ResultSet row, ErasureTerms terms) throws SQLException {
         Map<String, String> before = JsonMembers.of(row.getString("data"));
         Map<String, String> after = new LinkedHashMap<>();
         List<String> fields = new ArrayList<>();
         boolean stays = row.getBoolean("stays");
         String person = before.get("person");
-        boolean own = !stays && person != null && words.isOwn(json.readValue(person, Object.class));
+        boolean own = !stays && person != null && terms.isOwn(json.readValue(person, Object.class));
         before.forEach((name, value) -> {
             Object read = json.readValue(value, Object.class);
-            Object rest = stays && !name.equals(CALLED) ? read : words.without(read);
-            rest = own && ACCOUNT.contains(name) ? words.withoutUsername(rest) : rest;
+            Object rest = stays && !name.equals(CALLED) ? read : terms.without(read);
+            rest = own && ACCOUNT.contains(name) ? terms.withoutUsername(rest) : rest;
             boolean same = Objects.equals(read, rest);
             after.put(name, same ? value : HashChain.canonicalValue(rest));
             if (!same) {

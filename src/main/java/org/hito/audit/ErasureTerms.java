@@ -45,22 +45,22 @@ public final class ErasureTerms {
             + "A[0D]|E2" + PERCENT + "80" + PERCENT + "[89A][0-9A-F])|\\\\+[nrt]"
             + "|\\\\+u(?:00(?:0[9AD]|2[0DE]|5F|A[0D])|20[0-2][0-9A-F]))+";
 
-    private final List<String> words;
+    private final List<String> terms;
     private final String mark;
     private final Pattern pattern;
     private final Set<String> usernames;
     private final Set<String> own;
 
     /**
-     * @param words matched longest first, and never as part of a longer word
+     * @param terms matched longest first, and never as part of a longer word
      * @param mark says when and why they were erased; plain characters only, because it must also be valid inside JSON
      */
-    public ErasureTerms(Collection<String> words, String mark) {
-        this(words, mark, Set.of(), Set.of());
+    public ErasureTerms(Collection<String> terms, String mark) {
+        this(terms, mark, Set.of(), Set.of());
     }
 
-    private ErasureTerms(Collection<String> words, String mark, Set<String> usernames, Set<String> own) {
-        this.words = words.stream()
+    private ErasureTerms(Collection<String> terms, String mark, Set<String> usernames, Set<String> own) {
+        this.terms = terms.stream()
                 .map(String::strip)
                 .filter(it -> !it.isEmpty())
                 .distinct()
@@ -81,7 +81,7 @@ public final class ErasureTerms {
      */
     public ErasureTerms andAccount(Collection<String> usernames, Collection<UUID> own) {
         return new ErasureTerms(
-                words,
+                terms,
                 mark,
                 Set.copyOf(usernames),
                 own.stream().map(UUID::toString).collect(Collectors.toSet()));
@@ -93,7 +93,7 @@ public final class ErasureTerms {
     }
 
     public boolean none() {
-        return words.isEmpty();
+        return terms.isEmpty();
     }
 
     public String mark() {
@@ -144,7 +144,7 @@ public final class ErasureTerms {
      */
     String[] likePatterns() {
         List<String> all = Stream.concat(
-                        words.stream().map(ErasureTerms::likePatterns),
+                        terms.stream().map(ErasureTerms::likePatterns),
                         usernames.stream().map(it -> "%\"" + likePatterns(it).replaceAll("^%|%$", "") + "\"%"))
                 .distinct()
                 .toList();
@@ -166,7 +166,7 @@ public final class ErasureTerms {
     /** The terms may also occur in requested URLs, and in JSON that is stored as text. */
     private String inAnySpelling(String letter) {
         return "(?:(?<!" + letter + ")|(?<=" + SIGN + "))(?:"
-                + words.stream().map(ErasureTerms::spelled).collect(Collectors.joining("|"))
+                + terms.stream().map(ErasureTerms::spelled).collect(Collectors.joining("|"))
                 + ")(?!" + letter + "|" + LETTER + ")";
     }
 

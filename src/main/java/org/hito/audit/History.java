@@ -95,11 +95,11 @@ public class History {
     }
 
     /** The index returns one person's entries in order, but not those of several people. */
-    private static String actors(@Nullable Set<UUID> actors) {
-        if (actors == null) {
+    private static String actors(@Nullable Set<UUID> actingUserIds) {
+        if (actingUserIds == null) {
             return "";
         }
-        return actors.size() == 1
+        return actingUserIds.size() == 1
                 ? " AND e.actor = (CAST(:actor AS uuid[]))[1]"
                 : " AND e.actor = ANY (CAST(:actor AS uuid[]))";
     }

@@ -71,19 +71,19 @@ public class HistorySearch {
             @Nullable Instant until) {}
 
     private final JdbcClient jdbc;
-    private final AuditSearchIndex words;
+    private final AuditSearchIndex searchIndex;
     private final History history;
 
-    HistorySearch(JdbcClient jdbc, AuditSearchIndex words, History history) {
+    HistorySearch(JdbcClient jdbc, AuditSearchIndex searchIndex, History history) {
         this.jdbc = jdbc;
-        this.words = words;
+        this.searchIndex = searchIndex;
         this.history = history;
     }
 
     public PageOf<HistoryEntry> page(Criteria criteria, @Nullable String after, int limit) {
         // only the first page updates the index: later pages are older, and an export has many of them
         if (after == null) {
-            words.indexNewEntries();
+            searchIndex.indexNewEntries();
         }
         AuditSearchQueryBuilder finder = new AuditSearchQueryBuilder();
         bound(finder, criteria, Cursor.parse(after, 3));

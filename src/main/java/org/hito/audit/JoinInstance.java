@@ -76,19 +76,19 @@ public final class JoinInstance {
     /** Goes back to the last checkpoint that matches the database. Later ones are moved to a sibling folder. */
     private int putAside(Instant restored) {
         Path folder = CheckpointFiles.folder(data);
-        Path beside = folder.resolveSibling(
+        Path archiveFolder = folder.resolveSibling(
                 "checkpoints-before-" + restored.toString().replaceAll("[^0-9TZ]", ""));
         int moved = 0;
         try {
-            Files.createDirectories(beside);
+            Files.createDirectories(archiveFolder);
             for (Path file : heads(folder)) {
-                Files.move(file, beside.resolve(file.getFileName()));
+                Files.move(file, archiveFolder.resolve(file.getFileName()));
             }
             for (Path file : CheckpointFiles.newestFirst(folder)) {
                 if (matchesDatabase(file, restored)) {
                     break;
                 }
-                Files.move(file, beside.resolve(file.getFileName()));
+                Files.move(file, archiveFolder.resolve(file.getFileName()));
                 moved++;
             }
         } catch (IOException e) {

@@ -112,8 +112,8 @@ final class LoggedRecordReader {
         return Optional.of(all);
     }
 
-    private static List<String> ids(Stream<String> words) {
-        return words.flatMap(it -> Ids.find(it).stream()).map(UUID::toString).toList();
+    private static List<String> ids(Stream<String> texts) {
+        return texts.flatMap(it -> Ids.find(it).stream()).map(UUID::toString).toList();
     }
 
     /** @param values the events, followed by the condition's parameters */

@@ -47,7 +47,7 @@ public class RecordCheck {
     private static final UUID LAST = new UUID(-1, -1);
 
     private final Comparison.Source declared;
-    private final LoggedRecordReader told;
+    private final LoggedRecordReader logged;
     private final RecordAlarms alarms;
     private final int readWhole;
     private final TransactionTemplate moment;
@@ -73,7 +73,7 @@ public class RecordCheck {
         this.readWhole = readWhole;
         this.declared = declared;
         this.alarms = alarms;
-        this.told = new LoggedRecordReader(jdbc, json);
+        this.logged = new LoggedRecordReader(jdbc, json);
         this.moment = new TransactionTemplate(transactions);
         // one snapshot of the tables and the audit log, so that concurrent commits do not appear as differences
         moment.setIsolationLevel(TransactionDefinition.ISOLATION_REPEATABLE_READ);
@@ -108,7 +108,7 @@ public class RecordCheck {
         Share share = new Share(initiative, next, true);
         List<Difference> found = new ArrayList<>();
         moment.executeWithoutResult(status ->
-                compare(kinds, told.of(kinds, List.of(history)), it -> it.rows().of(share), found));
+                compare(kinds, logged.of(kinds, List.of(history)), it -> it.rows().of(share), found));
         Set<String> names = kinds.stream().map(Comparison::name).collect(Collectors.toSet());
         remember(it -> it.stream().equals(history) && names.contains(it.kind()), withoutDuplicates(found));
     }
@@ -142,9 +142,9 @@ public class RecordCheck {
      * @param histories the streams in which to look for records that were deleted from their table
      */
     public List<Difference> named(Set<AuditStream> histories, Set<String> names, Set<String> ids) {
-        List<Comparison> asked = kinds(it -> names.contains(it.name()));
+        List<Comparison> selected = kinds(it -> names.contains(it.name()));
         List<Difference> found = Objects.requireNonNull(
-                moment.execute(status -> differences(asked, histories, null, it -> it.named(ids), it -> it.only(ids))));
+                moment.execute(status -> differences(selected, histories, null, it -> it.named(ids), it -> it.only(ids))));
         remember(it -> names.contains(it.kind()) && it.ids().values().stream().anyMatch(ids::contains), found);
         return found;
     }
@@ -190,8 +190,8 @@ public class RecordCheck {
         if (!streams.isEmpty()) {
             List<RecordPairs> pairs = Optional.ofNullable(page)
                     .flatMap(it -> LoggedRecordReader.idsOn(it, rows))
-                    .map(ids -> told.about(kinds, streams, ids, readWhole))
-                    .orElseGet(() -> told.of(kinds, streams));
+                    .map(ids -> logged.about(kinds, streams, ids, readWhole))
+                    .orElseGet(() -> logged.of(kinds, streams));
             compare(kinds, pairs.stream().map(meant).toList(), it -> rows.getOrDefault(it, List.of()), found);
         }
         return found;
@@ -204,8 +204,8 @@ public class RecordCheck {
         List<Difference> found = differences(kinds, Set.of(), whole ? null : page, it -> it.on(page), it -> it);
         // a record without an entry may be another record whose identifying text was changed, which only a full
         // comparison reveals
-        boolean untold = found.stream().anyMatch(it -> it.seq() == 0);
-        return (untold ? differences(kinds) : found)
+        boolean unlogged = found.stream().anyMatch(it -> it.seq() == 0);
+        return (unlogged ? differences(kinds) : found)
                 .stream().filter(it -> page.equals(it.path())).toList();
     }
 
@@ -215,10 +215,10 @@ public class RecordCheck {
      * @param histories empty for all streams
      */
     public List<Difference> in(Set<AuditStream> histories, Set<String> names) {
-        List<Comparison> asked = kinds(it -> names.contains(it.name()));
+        List<Comparison> selected = kinds(it -> names.contains(it.name()));
         return AsOfTime.read() == null
-                ? Objects.requireNonNull(moment.execute(status -> differences(asked, histories)))
-                : differences(asked, histories);
+                ? Objects.requireNonNull(moment.execute(status -> differences(selected, histories)))
+                : differences(selected, histories);
     }
 
     private List<Difference> differences(List<Comparison> kinds, Set<AuditStream> histories) {
@@ -227,13 +227,13 @@ public class RecordCheck {
         }
         List<Difference> found = new ArrayList<>();
         Set<String> names = histories.stream().map(AuditStream::name).collect(Collectors.toSet());
-        compare(kinds, told.of(kinds, names), it -> it.rows().of(histories), found);
+        compare(kinds, logged.of(kinds, names), it -> it.rows().of(histories), found);
         return found;
     }
 
     /** Runs in the caller's transaction, which may read as of a past date. */
-    public List<Difference> differences(Predicate<Comparison> asked) {
-        return differences(kinds(asked));
+    public List<Difference> differences(Predicate<Comparison> selected) {
+        return differences(kinds(selected));
     }
 
     private List<Difference> differences(List<Comparison> kinds) {
@@ -241,20 +241,20 @@ public class RecordCheck {
     }
 
     /** @param most the number of initiative streams per batch */
-    List<Difference> differences(Predicate<Comparison> asked, int most) {
-        return differences(kinds(asked), most);
+    List<Difference> differences(Predicate<Comparison> selected, int most) {
+        return differences(kinds(selected), most);
     }
 
     private List<Difference> differences(List<Comparison> kinds, int most) {
         List<Difference> found = new ArrayList<>();
-        Map<Share, List<String>> shares = shares(told.streamNames(), most);
+        Map<Share, List<String>> shares = shares(logged.streamNames(), most);
         for (int i = 0; i < kinds.size(); i += AT_A_TIME) {
             List<Comparison> some = kinds.subList(i, Math.min(i + AT_A_TIME, kinds.size()));
             if (shares.isEmpty()) {
-                compare(some, told.of(some, null), it -> it.rows().all(), found);
+                compare(some, logged.of(some, null), it -> it.rows().all(), found);
             }
             shares.forEach((share, histories) ->
-                    compare(some, told.of(some, histories), it -> it.rows().of(share), found));
+                    compare(some, logged.of(some, histories), it -> it.rows().of(share), found));
         }
         return withoutDuplicates(found);
     }
@@ -288,10 +288,10 @@ public class RecordCheck {
 
     /** Removes duplicates: several comparisons that cover parts of one record all report a change to its identifying text. */
     private static List<Difference> withoutDuplicates(List<Difference> found) {
-        Set<List<@Nullable Object>> told = new HashSet<>();
+        Set<List<@Nullable Object>> logged = new HashSet<>();
         return found.stream()
                 .filter(it -> !it.ids().containsKey(it.field())
-                        || told.add(Arrays.asList(it.kind(), it.ids(), it.field(), it.table(), it.stream())))
+                        || logged.add(Arrays.asList(it.kind(), it.ids(), it.field(), it.table(), it.stream())))
                 .toList();
     }
 
@@ -306,7 +306,7 @@ public class RecordCheck {
         }
     }
 
-    private List<Comparison> kinds(Predicate<Comparison> asked) {
-        return declared.create(it -> !it.repeated() && asked.test(it));
+    private List<Comparison> kinds(Predicate<Comparison> selected) {
+        return declared.create(it -> !it.repeated() && selected.test(it));
     }
 }

@@ -85,7 +85,7 @@ final class RecordPairs {
     private record Key(String stream, List<@Nullable String> ids) {}
 
     private static final class Pair {
-        private final List<Side> told = new ArrayList<>();
+        private final List<Side> logged = new ArrayList<>();
         private final List<Side> kept = new ArrayList<>();
     }
 
@@ -111,10 +111,10 @@ final class RecordPairs {
             return;
         }
         Key key = key(stream, data);
-        List<Side> told = pairs.computeIfAbsent(key, it -> new Pair()).told;
+        List<Side> logged = pairs.computeIfAbsent(key, it -> new Pair()).logged;
         Map<String, Value> values = new LinkedHashMap<>();
-        if ((kind.match() == Match.LAST || kind.match() == Match.COPY) && !told.isEmpty()) {
-            values.putAll(told.remove(0).values);
+        if ((kind.match() == Match.LAST || kind.match() == Match.COPY) && !logged.isEmpty()) {
+            values.putAll(logged.remove(0).values);
         }
         for (String field : kind.fields()) {
             if (field.equals(Comparison.AUTHOR)) {
@@ -128,12 +128,12 @@ final class RecordPairs {
                 values.put(field, value);
             }
         }
-        add(key, told, new Side(values, seq, null));
+        add(key, logged, new Side(values, seq, null));
     }
 
     private void amend(String stream, long seq, Amendment amendment) {
         if (kind.ids().isEmpty()) {
-            amendByValues(pair(stream, Map.of()).told, seq, amendment);
+            amendByValues(pair(stream, Map.of()).logged, seq, amendment);
             return;
         }
         for (Key key : naming(amendment.record())) {
@@ -145,8 +145,8 @@ final class RecordPairs {
             pairs.remove(key);
             if (!amendment.annuls()) {
                 Key next = corrected(key, amendment);
-                List<Side> told = pairs.computeIfAbsent(next, it -> new Pair()).told;
-                pair.told.forEach(it -> add(next, told, corrected(it, seq, amendment)));
+                List<Side> logged = pairs.computeIfAbsent(next, it -> new Pair()).logged;
+                pair.logged.forEach(it -> add(next, logged, corrected(it, seq, amendment)));
             }
         }
     }
@@ -155,15 +155,15 @@ final class RecordPairs {
         Map<String, Set<Key>> index = naming;
         if (index == null) {
             Map<String, Set<Key>> built = new HashMap<>();
-            pairs.forEach((key, pair) -> pair.told.forEach(side -> index(built, key, side)));
+            pairs.forEach((key, pair) -> pair.logged.forEach(side -> index(built, key, side)));
             index = built;
             naming = built;
         }
         return List.copyOf(index.getOrDefault(record, Set.of()));
     }
 
-    private void add(Key key, List<Side> told, Side side) {
-        told.add(side);
+    private void add(Key key, List<Side> logged, Side side) {
+        logged.add(side);
         if (naming != null) {
             index(naming, key, side);
         }
@@ -178,23 +178,23 @@ final class RecordPairs {
 
     /** A part that is identified by its own id names its record in a field that is called like the record's type. */
     private static boolean isPartOf(Pair pair, Amendment amendment) {
-        return pair.told.stream()
+        return pair.logged.stream()
                 .anyMatch(it ->
                         amendment.record().equals(it.value(amendment.type().name()).read));
     }
 
     /** Entries without an id are distinguished by their values. Older ones may lack some, so the fullest match wins. */
-    private void amendByValues(List<Side> told, long seq, Amendment amendment) {
+    private void amendByValues(List<Side> logged, long seq, Amendment amendment) {
         if (!kind.name().equals(amendment.type().name())) {
             return;
         }
-        told.stream()
+        logged.stream()
                 .filter(side -> kind.fields().stream().allMatch(it -> !amendment.has(it) || had(side, it, amendment)))
                 .max(Comparator.comparingInt(it -> it.values.size()))
                 .ifPresent(side -> {
-                    told.remove(side);
+                    logged.remove(side);
                     if (!amendment.annuls()) {
-                        told.add(corrected(side, seq, amendment));
+                        logged.add(corrected(side, seq, amendment));
                     }
                 });
     }
@@ -295,7 +295,7 @@ final class RecordPairs {
 
     void differences(Consumer<Difference> found) {
         List<MatchedSides> all = new ArrayList<>();
-        match((key, told, kept) -> all.add(new MatchedSides(key, told, kept)));
+        match((key, logged, kept) -> all.add(new MatchedSides(key, logged, kept)));
         List<MatchedSides> missed =
                 all.stream().filter(it -> it.kept == NOTHING).toList();
         Set<MatchedSides> taken = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -331,15 +331,15 @@ final class RecordPairs {
                 now.kept.path);
     }
 
-    private void differences(Key key, Side told, Side kept, Consumer<Difference> found) {
+    private void differences(Key key, Side logged, Side kept, Consumer<Difference> found) {
         // looked up lazily, and only once
         SingletonSupplier<Optional<String>> page = SingletonSupplier.of(() -> Optional.ofNullable(
                 kept.path == null ? kind.missedOn(new AuditStream(key.stream), ids(key)) : kept.path));
         for (String field : kind.fields()) {
-            Value entered = told.value(field);
+            Value entered = logged.value(field);
             Value stands = kept.value(field);
-            if (!entered.isSame(stands) && isComparable(field, told)) {
-                long seq = entered.seq == 0 ? told.seq : entered.seq;
+            if (!entered.isSame(stands) && isComparable(field, logged)) {
+                long seq = entered.seq == 0 ? logged.seq : entered.seq;
                 found.accept(new Difference(
                         kind.name(),
                         ids(key),
@@ -377,11 +377,11 @@ final class RecordPairs {
 
     /** Reports every value that either side has, whether or not they are equal. */
     void forEachValue(Consumer<AuditedValue> each) {
-        match((key, told, kept) -> {
+        match((key, logged, kept) -> {
             for (String field : kind.fields()) {
-                Value entered = told.value(field);
+                Value entered = logged.value(field);
                 Value stands = kept.value(field);
-                if ((entered.read != null || stands.read != null) && isComparable(field, told)) {
+                if ((entered.read != null || stands.read != null) && isComparable(field, logged)) {
                     boolean same = entered.isSame(stands);
                     // the same text, but the entry revokes it, so no entry supports the table's value
                     if (!same && entered.seq > 0 && Objects.equals(entered.json(), stands.json())) {
@@ -396,7 +396,7 @@ final class RecordPairs {
                                 differs(key, field, entered, stands, 0)));
                         continue;
                     }
-                    long seq = entered.seq == 0 ? told.seq : entered.seq;
+                    long seq = entered.seq == 0 ? logged.seq : entered.seq;
                     each.accept(new AuditedValue(
                             kind.name(),
                             ids(key),
@@ -416,8 +416,8 @@ final class RecordPairs {
     }
 
     /** Whether the field can be compared. One that earlier releases did not log is compared only if the entries have it. */
-    private boolean isComparable(String field, Side told) {
-        return !kind.later().contains(field) || told.values.containsKey(field) || kind.entered() && told == NOTHING;
+    private boolean isComparable(String field, Side logged) {
+        return !kind.later().contains(field) || logged.values.containsKey(field) || kind.entered() && logged == NOTHING;
     }
 
     private Map<String, String> ids(Key key) {
@@ -429,41 +429,41 @@ final class RecordPairs {
     }
 
     private interface Matched {
-        void accept(Key key, Side told, Side kept);
+        void accept(Key key, Side logged, Side kept);
     }
 
     /** Pairs the sides that agree most, so that a changed record is compared with its own entry. */
     private void match(Matched found) {
         pairs.forEach((key, pair) -> {
             if (kind.match() == Match.COPY) {
-                Side told = pair.told.isEmpty() ? NOTHING : pair.told.get(0);
-                pair.kept.forEach(kept -> found.accept(key, told, kept));
+                Side logged = pair.logged.isEmpty() ? NOTHING : pair.logged.get(0);
+                pair.kept.forEach(kept -> found.accept(key, logged, kept));
                 return;
             }
-            if (pair.told.size() == 1 && pair.kept.size() == 1) {
-                found.accept(key, pair.told.remove(0), pair.kept.remove(0));
+            if (pair.logged.size() == 1 && pair.kept.size() == 1) {
+                found.accept(key, pair.logged.remove(0), pair.kept.remove(0));
                 return;
             }
             for (int agreed = kind.fields().size(); agreed >= 0; agreed--) {
                 int least = agreed;
                 pair.kept.removeIf(kept -> {
-                    Optional<Side> told = pair.told.stream()
+                    Optional<Side> logged = pair.logged.stream()
                             .filter(it -> agreed(it, kept) >= least)
                             .findFirst();
-                    told.ifPresent(it -> found.accept(key, it, kept));
-                    return told.isPresent() && pair.told.remove(told.get());
+                    logged.ifPresent(it -> found.accept(key, it, kept));
+                    return logged.isPresent() && pair.logged.remove(logged.get());
                 });
             }
             pair.kept.forEach(kept -> found.accept(key, NOTHING, kept));
             if (kind.match() != Match.SOME) {
-                pair.told.forEach(told -> found.accept(key, told, NOTHING));
+                pair.logged.forEach(logged -> found.accept(key, logged, NOTHING));
             }
         });
     }
 
-    private long agreed(Side told, Side kept) {
+    private long agreed(Side logged, Side kept) {
         return kind.fields().stream()
-                .filter(it -> told.value(it).isSame(kept.value(it)) || !isComparable(it, told))
+                .filter(it -> logged.value(it).isSame(kept.value(it)) || !isComparable(it, logged))
                 .count();
     }
 }

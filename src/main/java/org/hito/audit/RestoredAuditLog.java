@@ -74,11 +74,11 @@ public final class RestoredAuditLog {
                                 .map(ExportedCheckpoint::hash)
                                 .orElse(null))
                 .with("person", person);
-        AuditEntry told =
+        AuditEntry completedEntry =
                 lost == null ? entry : entry.with("lostEntries", lost.entries()).with("lostStreams", lost.streams());
         AuditLog auditLog = OfflineAuditLog.open(data, jdbc, clock);
         transaction.executeWithoutResult(status -> {
-            auditLog.record(told);
+            auditLog.record(completedEntry);
             auditLog.record(MessageHold.entry(live, person));
         });
         checkpoints.make();
@@ -108,7 +108,7 @@ public final class RestoredAuditLog {
                 && new CheckpointFiles(other, json).publicKey().equals(new CheckpointFiles(data, json).publicKey());
     }
 
-    private Lost lost(NotedHeads seen) {
+    private Lost lost(SavedStreamHeads seen) {
         Map<String, StreamHead> heads = new ContinuityCheck(jdbc, json).heads();
         long entries = 0;
         long streams = 0;

@@ -67,21 +67,21 @@ record SignedCheckpoint(String hash, String publicKey, JsonNode statement) {
     }
 
     private static Map<String, Object> told(AuditLogAlarm alarm) {
-        Map<String, Object> told = new TreeMap<>();
-        told.put("stream", alarm.stream());
-        told.put("seq", alarm.seq());
-        told.put("flaw", alarm.flaw().name());
-        told.put("at", alarm.at().toString());
+        Map<String, Object> fields = new TreeMap<>();
+        fields.put("stream", alarm.stream());
+        fields.put("seq", alarm.seq());
+        fields.put("flaw", alarm.flaw().name());
+        fields.put("at", alarm.at().toString());
         if (alarm.noted()) {
-            told.put(NOTED, true);
+            fields.put(NOTED, true);
         }
         if (alarm.mended() != null) {
-            told.put(MENDED, alarm.mended().toString());
+            fields.put(MENDED, alarm.mended().toString());
         }
         if (alarm.signedAfter() != null) {
-            told.put(SIGNED_AFTER, alarm.signedAfter());
+            fields.put(SIGNED_AFTER, alarm.signedAfter());
         }
-        return told;
+        return fields;
     }
 
     private static Map<String, Object> told(Signer signer) {

@@ -143,26 +143,26 @@ class StreamHeadLog {
     }
 
     /** Adds all heads noted so far. */
-    void read(NotedHeads notedHeads) {
+    void read(SavedStreamHeads savedStreamHeads) {
         synchronized (this) {
-            turned.forEach((stream, heads) -> heads.forEach(it -> notedHeads.add(stream, it)));
-            remembered.forEach((stream, heads) -> heads.forEach(it -> notedHeads.add(stream, it)));
+            turned.forEach((stream, heads) -> heads.forEach(it -> savedStreamHeads.add(stream, it)));
+            remembered.forEach((stream, heads) -> heads.forEach(it -> savedStreamHeads.add(stream, it)));
         }
         try {
             for (Path file : files()) {
-                read(file, notedHeads);
+                read(file, savedStreamHeads);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private static void read(Path file, NotedHeads notedHeads) throws IOException {
+    private static void read(Path file, SavedStreamHeads savedStreamHeads) throws IOException {
         try (Stream<String> lines = Files.lines(file, StandardCharsets.ISO_8859_1)) {
             lines.map(LINE::matcher)
                     .filter(Matcher::matches)
                     .forEach(it ->
-                            notedHeads.add(it.group(1), new StreamHead(Long.parseLong(it.group(2)), it.group(3))));
+                            savedStreamHeads.add(it.group(1), new StreamHead(Long.parseLong(it.group(2)), it.group(3))));
         } catch (NoSuchFileException covered) {
             LOG.debug("A checkpoint has just covered {}", file);
         }

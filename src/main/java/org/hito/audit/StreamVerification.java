@@ -25,7 +25,7 @@ final class StreamVerification {
     private final JdbcTemplate jdbc;
     private final JsonMapper json;
     private final String stream;
-    private final NotedHeads notedHeads;
+    private final SavedStreamHeads savedStreamHeads;
     private final CommitCheck commits;
     private final List<Problem> problems = new ArrayList<>();
     private final ValueCheck values = new ValueCheck();
@@ -38,20 +38,20 @@ final class StreamVerification {
     private long reached;
 
     /**
-     * @param notedHeads the noted heads, read before the verification starts
+     * @param savedStreamHeads the noted heads, read before the verification starts
      * @param from the last entry that is trusted
      */
     StreamVerification(
             JdbcTemplate jdbc,
             JsonMapper json,
             String stream,
-            NotedHeads notedHeads,
+            SavedStreamHeads savedStreamHeads,
             StreamHead from,
             CommitCheck commits) {
         this.jdbc = jdbc;
         this.json = json;
         this.stream = stream;
-        this.notedHeads = notedHeads;
+        this.savedStreamHeads = savedStreamHeads;
         this.commits = commits;
         this.last = from;
         this.reached = from.equals(StreamHead.START) ? Long.MIN_VALUE : from.seq();
@@ -73,7 +73,7 @@ final class StreamVerification {
         values.missing().forEach(it -> problems.add(new Problem(it, Flaw.VALUE_MISSING)));
         commits.unsigned(stream, last.seq()).forEach(it -> problems.add(new Problem(it, Flaw.NOT_SIGNED)));
         problems.sort(Comparator.comparingLong(Problem::seq));
-        long end = Math.max(head.seq(), notedHeads.last(stream));
+        long end = Math.max(head.seq(), savedStreamHeads.last(stream));
         if (last.seq() < end) {
             LongStream.rangeClosed(last.seq() + 1, Math.min(end, last.seq() + BATCH))
                     .forEach(it -> problems.add(new Problem(it, Flaw.END_CUT)));
@@ -124,7 +124,7 @@ final class StreamVerification {
         check(found.seq() == last.seq() + 1, found.seq(), Flaw.NUMBER_MISSING);
         check(Arrays.equals(HexFormat.of().parseHex(last.hash()), row.getBytes("prev")), found.seq(), Flaw.NOT_LINKED);
         entry.flaws().forEach(it -> problems.add(new Problem(found.seq(), it)));
-        check(notedHeads.fits(stream, found), found.seq(), Flaw.CHECKPOINT_DIFFERS);
+        check(savedStreamHeads.fits(stream, found), found.seq(), Flaw.CHECKPOINT_DIFFERS);
         Flaw changed = values.of(found.seq(), entry.leaf(), row.getBytes("salt"), row.getString("data"));
         if (changed != null) {
             problems.add(new Problem(found.seq(), changed));

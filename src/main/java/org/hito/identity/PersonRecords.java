@@ -24,7 +24,7 @@ import org.hito.audit.record.PagePath;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
-import org.hito.audit.record.Summary;
+import org.hito.audit.record.DisplayedRecords;
 import org.hito.platform.AsOfTime;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -300,22 +300,22 @@ class PersonRecords implements RecordDeclaration, EarlierFacts {
         }
     }
 
-    private Optional<Summary> summary(String page) {
+    private Optional<DisplayedRecords> summary(String page) {
         if (page.equals(ALL) || page.startsWith("/service-accounts/")) {
-            return Optional.of(new Summary(AuditStream.SYSTEM, Set.of(ROLE, PERSON, ACCOUNT)));
+            return Optional.of(new DisplayedRecords(AuditStream.SYSTEM, Set.of(ROLE, PERSON, ACCOUNT)));
         }
         return ONE.thing(page)
-                .map(person -> new Summary(AuditStream.SYSTEM, Set.of(ROLE), it -> person.toString()
+                .map(person -> new DisplayedRecords(AuditStream.SYSTEM, Set.of(ROLE), it -> person.toString()
                         .equals(it.ids().get(PERSON))))
                 .or(() -> named(page));
     }
 
     /** Warns on any page that names a person whose name differs from the audit log. */
-    private Optional<Summary> named(String page) {
+    private Optional<DisplayedRecords> named(String page) {
         Set<String> named = AsOfTime.read() == null ? request.namedOn(page) : Set.of();
         return named.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Summary(
+                : Optional.of(new DisplayedRecords(
                         AuditStream.SYSTEM,
                         Set.of(PERSON),
                         it -> named.contains(it.ids().getOrDefault(PERSON, ""))));

@@ -8,7 +8,7 @@ import org.hito.audit.Comparison;
 import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
-import org.hito.audit.record.Summary;
+import org.hito.audit.record.DisplayedRecords;
 import org.hito.platform.AsOfTime;
 import org.springframework.stereotype.Component;
 
@@ -36,7 +36,7 @@ class TokenRecords implements RecordDeclaration {
         return List.of(RecordType.of(NAME, "access_token")
                 .events(MADE, ISSUED, REVOKED)
                 .shownOn(page -> page.equals(PAGE)
-                        ? Optional.of(new Summary(Set.of(AuditStream.SYSTEM), Set.of(NAME), it -> true, false))
+                        ? Optional.of(new DisplayedRecords(Set.of(AuditStream.SYSTEM), Set.of(NAME), it -> true, false))
                         : Optional.empty())
                 // Tokens have no earlier versions.
                 .comparedBy(() -> AsOfTime.read() == null ? List.of(comparison()) : List.of()));

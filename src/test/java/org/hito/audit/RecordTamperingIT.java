@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.hito.audit.RecordTampering.Compared;
-import org.hito.audit.record.SummaryCheck;
+import org.hito.audit.record.DisplayedRecordsCheck;
 import org.hito.history.DifferenceFormatter;
 import org.hito.platform.past.AsOfReader;
 import org.hito.testing.Answer;
@@ -188,7 +188,7 @@ class RecordTamperingIT {
     RecordCheck records;
 
     @Autowired
-    SummaryCheck summaries;
+    DisplayedRecordsCheck summaries;
 
     @Autowired
     DifferenceFormatter words;

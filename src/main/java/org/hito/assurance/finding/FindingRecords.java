@@ -17,7 +17,7 @@ import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
-import org.hito.audit.record.Summary;
+import org.hito.audit.record.DisplayedRecords;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.jspecify.annotations.Nullable;
@@ -123,9 +123,9 @@ class FindingRecords implements RecordDeclaration {
     }
 
     /** Only auditors get the summary. Others see only their own findings, and it would reveal the rest. */
-    private Optional<Summary> summary(String page) {
+    private Optional<DisplayedRecords> summary(String page) {
         return page.equals("/findings") && people.current().has(Role.AUDITOR)
-                ? Optional.of(new Summary(AuditStream.SYSTEM, Set.of(FINDING)))
+                ? Optional.of(new DisplayedRecords(AuditStream.SYSTEM, Set.of(FINDING)))
                 : Optional.empty();
     }
 }

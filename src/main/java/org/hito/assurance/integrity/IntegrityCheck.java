@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.audit.AuditLogVerifier;
 import org.hito.audit.AuditLogVerifier.Verdict;
-import org.hito.audit.AuditReadFilter;
+import org.hito.audit.AccessAuditWriter;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Difference;
 import org.hito.audit.RecordCheck;
@@ -39,7 +39,7 @@ public class IntegrityCheck {
     private final PastRecordCheck earlier;
     private final KnownDifferences known;
     private final HistoryCheck history;
-    private final AuditReadFilter reading;
+    private final AccessAuditWriter reading;
     private final ObjectProvider<AuditDerivedLists> lists;
 
     IntegrityCheck(
@@ -50,7 +50,7 @@ public class IntegrityCheck {
             PastRecordCheck earlier,
             KnownDifferences known,
             HistoryCheck history,
-            AuditReadFilter reading,
+            AccessAuditWriter reading,
             ObjectProvider<AuditDerivedLists> lists) {
         this.auditLogBrowser = auditLogBrowser;
         this.access = access;

@@ -17,7 +17,7 @@ import org.hito.audit.History.EntryRef;
 import org.hito.audit.RecordCheck;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
-import org.hito.audit.record.Summary;
+import org.hito.audit.record.DisplayedRecords;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.platform.Ids;
@@ -111,10 +111,10 @@ public class ProcessRecords implements RecordDeclaration {
         return Page.of(page).filter(it -> it.shows(known)).isPresent();
     }
 
-    private Optional<Summary> summary(String page) {
+    private Optional<DisplayedRecords> summary(String page) {
         return page.startsWith(ALL_TIMES)
-                ? Optional.of(new Summary(Set.of(), Difference.PROCESS_KINDS, it -> true, false))
-                : Page.of(page).map(it -> new Summary(Set.of(), Difference.PROCESS_KINDS, it::shows, false));
+                ? Optional.of(new DisplayedRecords(Set.of(), Difference.PROCESS_KINDS, it -> true, false))
+                : Page.of(page).map(it -> new DisplayedRecords(Set.of(), Difference.PROCESS_KINDS, it::shows, false));
     }
 
     /** Trees with a known difference are included, because the tables no longer lead to a deleted one. */

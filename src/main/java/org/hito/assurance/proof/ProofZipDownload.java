@@ -6,7 +6,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.hito.assurance.proof.Proofs.Proof;
-import org.hito.audit.AuditReadFilter;
+import org.hito.audit.AccessAuditWriter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -14,9 +14,9 @@ import org.springframework.stereotype.Component;
 @Component
 public class ProofZipDownload {
 
-    private final AuditReadFilter reading;
+    private final AccessAuditWriter reading;
 
-    ProofZipDownload(AuditReadFilter reading) {
+    ProofZipDownload(AccessAuditWriter reading) {
         this.reading = reading;
     }
 

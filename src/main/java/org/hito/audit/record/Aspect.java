@@ -63,7 +63,7 @@ public interface Aspect {
 
     record OtherLinks(Function<HistoryEntry, List<EntryLinks.Link>> links) implements Aspect {}
 
-    record OtherPages(Function<String, Optional<Summary>> summary) implements Aspect {}
+    record OtherPages(Function<String, Optional<DisplayedRecords>> summary) implements Aspect {}
 
     record Comparisons(Supplier<List<Comparison>> create) implements Aspect {}
 

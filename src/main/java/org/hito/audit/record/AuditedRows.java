@@ -194,8 +194,8 @@ public class AuditedRows {
             return named.containsKey(thing) ? page.of(named.get(thing)) : null;
         }
 
-        private List<Row> read(JdbcClient.StatementSpec asked) {
-            return asked.query((row, n) -> {
+        private List<Row> read(JdbcClient.StatementSpec statement) {
+            return statement.query((row, n) -> {
                         Map<String, @Nullable Object> values = values(row);
                         derive.accept(values);
                         return new Row(stream(values), values, page.of(String.valueOf(values.get(thing))));

@@ -95,7 +95,7 @@ public class FilesOnPages {
     }
 
     /** The ids of the files are loaded only for an auditor, or once a file is known to differ. */
-    Optional<Summary> on(String address) {
+    Optional<DisplayedRecords> on(String address) {
         for (Page page : pages.obtain()) {
             Matcher path = page.path.matcher(address);
             if (path.matches()) {
@@ -105,12 +105,12 @@ public class FilesOnPages {
         return Optional.empty();
     }
 
-    private Summary summary(Page page, Map<String, String> parameters) {
+    private DisplayedRecords summary(Page page, Map<String, String> parameters) {
         // a deleted file is found in the audit stream of the initiative
         Set<AuditStream> streams = texts(page.initiative, parameters)
                 .map(it -> AuditStream.initiative(UUID.fromString(it)))
                 .collect(Collectors.toSet());
-        return Summary.listing(streams, PageFiles.KIND, () -> texts(page.files, parameters)
+        return DisplayedRecords.listing(streams, PageFiles.KIND, () -> texts(page.files, parameters)
                 .flatMap(it -> FILE.matcher(it).results().map(MatchResult::group))
                 .collect(Collectors.toSet()));
     }

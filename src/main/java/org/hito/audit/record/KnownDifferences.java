@@ -25,7 +25,7 @@ public class KnownDifferences {
 
     private final RecordCheck records;
     private final PastRecordCheck earlier;
-    private final SummaryCheck summaries;
+    private final DisplayedRecordsCheck summaries;
     private final Checkpoints checkpoints;
     private final CommunityCalendar calendar;
     private final MessageSource texts;
@@ -33,7 +33,7 @@ public class KnownDifferences {
     KnownDifferences(
             RecordCheck records,
             PastRecordCheck earlier,
-            SummaryCheck summaries,
+            DisplayedRecordsCheck summaries,
             Checkpoints checkpoints,
             CommunityCalendar calendar,
             MessageSource texts) {

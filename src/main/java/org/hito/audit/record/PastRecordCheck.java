@@ -74,9 +74,9 @@ public class PastRecordCheck {
      * also exist today are omitted.
      */
     public List<Difference> last() {
-        Set<Difference> told = new HashSet<>(records.last());
+        Set<Difference> reported = new HashSet<>(records.last());
         return found.descendingMap().entrySet().stream()
-                .flatMap(day -> day.getValue().stream().filter(told::add).map(it -> asOf(it, day.getKey())))
+                .flatMap(day -> day.getValue().stream().filter(reported::add).map(it -> asOf(it, day.getKey())))
                 .toList();
     }
 
@@ -129,14 +129,14 @@ public class PastRecordCheck {
                 late = System.nanoTime() > end;
                 continue;
             }
-            List<Difference> standing = before.stream().filter(now::contains).toList();
+            List<Difference> persisting = before.stream().filter(now::contains).toList();
             before.stream().filter(it -> !now.contains(it)).forEach(gone::add);
             if (now.isEmpty()) {
                 remember(day, List.of());
             } else if (System.nanoTime() < end) {
                 check(day);
             } else {
-                remember(day, standing);
+                remember(day, persisting);
             }
         }
     }
@@ -144,8 +144,8 @@ public class PastRecordCheck {
     private List<LocalDate> inTurn() {
         List<LocalDate> days = new ArrayList<>(found.tailMap(lookedAgain, false).keySet());
         days.addAll(found.headMap(lookedAgain, true).keySet());
-        Set<Difference> told = new HashSet<>();
-        List<LocalDate> first = days.stream().filter(it -> told.addAll(on(it))).toList();
+        Set<Difference> reported = new HashSet<>();
+        List<LocalDate> first = days.stream().filter(it -> reported.addAll(on(it))).toList();
         Set<LocalDate> all = new LinkedHashSet<>(first);
         all.addAll(days);
         return List.copyOf(all);
@@ -194,9 +194,9 @@ public class PastRecordCheck {
     }
 
     private List<Difference> differencesAsOf(Instant moment, Supplier<List<Difference>> compared) {
-        AtomicReference<List<Difference>> told = new AtomicReference<>(List.of());
-        asOfReader.read(moment, () -> told.set(compared.get()));
-        return Objects.requireNonNull(told.get());
+        AtomicReference<List<Difference>> reported = new AtomicReference<>(List.of());
+        asOfReader.read(moment, () -> reported.set(compared.get()));
+        return Objects.requireNonNull(reported.get());
     }
 
     /**

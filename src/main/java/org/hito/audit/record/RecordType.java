@@ -219,7 +219,7 @@ public final class RecordType<T> {
     }
 
     /** The same for pages that need code to say what they show. */
-    public RecordType<T> shownOn(Function<String, Optional<Summary>> summaryOfPage) {
+    public RecordType<T> shownOn(Function<String, Optional<DisplayedRecords>> summaryOfPage) {
         return with(new OtherPages(summaryOfPage));
     }
 

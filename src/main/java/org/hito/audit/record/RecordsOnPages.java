@@ -67,7 +67,7 @@ class RecordsOnPages {
                 .toList();
     }
 
-    List<Summary> on(String page) {
+    List<DisplayedRecords> on(String page) {
         return Stream.concat(
                         others.obtain().stream().map(it -> it.summary().apply(page)),
                         pages.obtain().stream().map(it -> summary(it, page)))
@@ -75,19 +75,19 @@ class RecordsOnPages {
                 .toList();
     }
 
-    private Optional<Summary> summary(Combined content, String page) {
+    private Optional<DisplayedRecords> summary(Combined content, String page) {
         return switch (content.mode) {
-            case INITIATIVE -> content.id(page).map(id -> new Summary(AuditStream.initiative(id), content.kinds));
+            case INITIATIVE -> content.id(page).map(id -> new DisplayedRecords(AuditStream.initiative(id), content.kinds));
             case COMPARED -> content.id(page).flatMap(id -> compared(content, id));
             case KNOWN -> content.id(page).map(id -> known(content, id));
             case LIST ->
                 content.path.equals(page) && reader.isAuditor()
-                        ? Optional.of(new Summary(Set.of(), content.kinds, it -> true, false))
+                        ? Optional.of(new DisplayedRecords(Set.of(), content.kinds, it -> true, false))
                         : Optional.empty();
         };
     }
 
-    private Optional<Summary> compared(Combined content, UUID id) {
+    private Optional<DisplayedRecords> compared(Combined content, UUID id) {
         Set<AuditStream> streams = new HashSet<>();
         Set<@Nullable String> shown = new HashSet<>();
         jdbc.sql(content.query).param("id", id).query(row -> {
@@ -98,13 +98,13 @@ class RecordsOnPages {
         Predicate<Difference> isShown = it -> it.path() != null && shown.contains(it.path())
                 || it.ids().containsValue(id.toString())
                 || it.ids().values().stream().anyMatch(shown::contains);
-        return streams.isEmpty() ? Optional.empty() : Optional.of(new Summary(streams, content.kinds, isShown, true));
+        return streams.isEmpty() ? Optional.empty() : Optional.of(new DisplayedRecords(streams, content.kinds, isShown, true));
     }
 
-    private Summary known(Combined content, UUID id) {
+    private DisplayedRecords known(Combined content, UUID id) {
         SingletonSupplier<Set<String>> shown = SingletonSupplier.of(() -> new HashSet<>(
                 jdbc.sql(content.query).param("id", id).query(String.class).list()));
-        return new Summary(
+        return new DisplayedRecords(
                 Set.of(),
                 content.kinds,
                 it -> it.path() != null && shown.obtain().contains(it.path()),

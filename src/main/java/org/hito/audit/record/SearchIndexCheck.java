@@ -98,13 +98,13 @@ public class SearchIndexCheck implements RecordDeclaration {
         return differs(place, true);
     }
 
-    private static Difference differs(EntryRef place, boolean told) {
+    private static Difference differs(EntryRef place, boolean logged) {
         return new Difference(
                 "search",
                 Map.of("entry", named(place)),
                 "found",
-                String.valueOf(told),
-                String.valueOf(!told),
+                String.valueOf(logged),
+                String.valueOf(!logged),
                 place.stream(),
                 place.seq(),
                 null);

@@ -19,7 +19,7 @@ import org.hito.audit.record.PagePath;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
-import org.hito.audit.record.Summary;
+import org.hito.audit.record.DisplayedRecords;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -95,11 +95,11 @@ class SeatRecords implements RecordDeclaration {
     }
 
     /** The seats that the table or the audit log gives to the person. */
-    private Optional<Summary> seatsOfPerson(String page) {
+    private Optional<DisplayedRecords> seatsOfPerson(String page) {
         return PERSON_PAGE
                 .thing(page)
                 .map(UUID::toString)
-                .map(person -> new Summary(
+                .map(person -> new DisplayedRecords(
                         streamsOfBodies(),
                         Set.of(SEAT),
                         it -> person.equals(it.trail()) || person.equals(it.table()),

@@ -14,7 +14,7 @@ import org.hito.audit.record.PageFiles;
 import org.hito.audit.record.PagePath;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
-import org.hito.audit.record.Summary;
+import org.hito.audit.record.DisplayedRecords;
 import org.hito.creation.phase.PhaseModels;
 import org.hito.initiative.Phase;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -67,7 +67,7 @@ class DossierRecords implements RecordDeclaration {
 
     private record Voted(UUID initiative, Phase phase) {}
 
-    private Optional<Summary> summary(String page) {
+    private Optional<DisplayedRecords> summary(String page) {
         return ROUND.thing(page)
                 .flatMap(round -> jdbc.sql(
                                 """
@@ -77,7 +77,7 @@ class DossierRecords implements RecordDeclaration {
                         .param(round)
                         .query(Voted.class)
                         .optional())
-                .map(it -> new Summary(
+                .map(it -> new DisplayedRecords(
                         AuditStream.initiative(it.initiative), Set.of("answer", DOSSIER), differs -> of(it, differs)));
     }
 

@@ -31,7 +31,7 @@ import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
-import org.hito.audit.record.Summary;
+import org.hito.audit.record.DisplayedRecords;
 import org.hito.finance.receivable.ChargeChange;
 import org.hito.finance.receivable.ChargeList;
 import org.hito.finance.receivable.Payment;
@@ -303,9 +303,9 @@ class ChargeRecords implements RecordDeclaration {
     }
 
     /** A payment that was moved to another charge is also reported on the page of its original charge. */
-    private Optional<Summary> summary(String page) {
+    private Optional<DisplayedRecords> summary(String page) {
         return ONE.thing(page)
-                .map(charge -> new Summary(
+                .map(charge -> new DisplayedRecords(
                         Set.of(),
                         Set.of(PAYMENT),
                         it -> it.field().equals(DELIVERY) && charge.toString().equals(it.trail()),

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.hito.audit.AuditReadFilter;
+import org.hito.audit.AccessAuditWriter;
 import org.hito.history.AuditExportColumns;
 import org.hito.history.InitiativeHistory;
 import org.hito.history.InitiativeHistory.DescribedEntry;
@@ -40,7 +40,7 @@ class HistoryExport {
     private final InitiativeHistory history;
     private final AuditExportColumns facts;
     private final AuditEntryJsonWriter entries;
-    private final AuditReadFilter reading;
+    private final AccessAuditWriter reading;
     private final JsonMapper json;
     private final CommunityCalendar calendar;
 
@@ -49,7 +49,7 @@ class HistoryExport {
             InitiativeHistory history,
             AuditExportColumns facts,
             AuditEntryJsonWriter entries,
-            AuditReadFilter reading,
+            AccessAuditWriter reading,
             JsonMapper json,
             CommunityCalendar calendar) {
         this.frames = frames;

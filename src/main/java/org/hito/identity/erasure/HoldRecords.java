@@ -16,7 +16,7 @@ import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.PagePath;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
-import org.hito.audit.record.Summary;
+import org.hito.audit.record.DisplayedRecords;
 import org.hito.platform.AsOfTime;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -86,10 +86,10 @@ class HoldRecords implements RecordDeclaration {
                 .toList();
     }
 
-    private Optional<Summary> summary(String page) {
+    private Optional<DisplayedRecords> summary(String page) {
         return AsOfTime.read() == null
                         && (page.equals(ALL) || ERASURE.thing(page).isPresent())
-                ? Optional.of(new Summary(AuditStream.SYSTEM, Set.of(HOLD)))
+                ? Optional.of(new DisplayedRecords(AuditStream.SYSTEM, Set.of(HOLD)))
                 : Optional.empty();
     }
 }

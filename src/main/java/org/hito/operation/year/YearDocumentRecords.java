@@ -19,7 +19,7 @@ import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.PageContent;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
-import org.hito.audit.record.Summary;
+import org.hito.audit.record.DisplayedRecords;
 import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -207,9 +207,9 @@ class YearDocumentRecords implements RecordDeclaration {
     }
 
     /** The page of a document, and the year's pages that list documents. */
-    private Optional<Summary> summary(String page) {
+    private Optional<DisplayedRecords> summary(String page) {
         return YearDocuments.initiative(page)
-                .map(it -> new Summary(
+                .map(it -> new DisplayedRecords(
                         AuditStream.initiative(it),
                         Set.of(PAPER),
                         differs -> differs.path() != null

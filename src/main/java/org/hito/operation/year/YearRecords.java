@@ -24,7 +24,7 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.SearchScope;
 import org.hito.audit.record.Searchable;
-import org.hito.audit.record.Summary;
+import org.hito.audit.record.DisplayedRecords;
 import org.hito.council.item.ItemVisibilitySql;
 import org.hito.platform.Ids;
 import org.springframework.stereotype.Component;
@@ -120,10 +120,10 @@ public class YearRecords implements RecordDeclaration {
     }
 
     /** The pages of one year and of its actions. */
-    private static Optional<Summary> actionsOn(String page) {
+    private static Optional<DisplayedRecords> actionsOn(String page) {
         Matcher year = YEAR_PAGE.matcher(page);
         return year.matches()
-                ? Ids.find(year.group(1)).map(it -> new Summary(AuditStream.initiative(it), Set.of(ActionLog.KIND)))
+                ? Ids.find(year.group(1)).map(it -> new DisplayedRecords(AuditStream.initiative(it), Set.of(ActionLog.KIND)))
                 : Optional.empty();
     }
 

@@ -13,7 +13,7 @@ import org.hito.audit.record.PageFiles;
 import org.hito.audit.record.PagePath;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
-import org.hito.audit.record.Summary;
+import org.hito.audit.record.DisplayedRecords;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectSheets;
 import org.hito.project.register.Projects;
@@ -61,7 +61,7 @@ class ProjectDocumentRecords implements RecordDeclaration {
                 .shownOn(this::summary));
     }
 
-    private Optional<Summary> summary(String page) {
+    private Optional<DisplayedRecords> summary(String page) {
         Matcher sheet = SHEET.matcher(page);
         return sheet.matches()
                 ? project(sheet.group(1)).flatMap(it -> sheet(it, Integer.parseInt(sheet.group(2))))
@@ -76,20 +76,20 @@ class ProjectDocumentRecords implements RecordDeclaration {
     }
 
     /** Identifies the sheet by the matter or consultation that it was frozen for. */
-    private Optional<Summary> sheet(Project project, int number) {
+    private Optional<DisplayedRecords> sheet(Project project, int number) {
         return sheets.of(project.id()).stream()
                 .filter(it -> it.number() == number)
                 .findFirst()
                 .map(it -> it.item() == null
                         ? Map.entry("request", String.valueOf(it.request()))
                         : Map.entry("item", it.item().toString()))
-                .map(asked -> new Summary(
+                .map(asked -> new DisplayedRecords(
                         AuditStream.initiative(project.initiative()), Set.of("dossier"), it -> asked.getValue()
                                 .equals(it.ids().get(asked.getKey()))));
     }
 
-    private Summary files(Project project) {
-        return Summary.listing(
+    private DisplayedRecords files(Project project) {
+        return DisplayedRecords.listing(
                 Set.of(AuditStream.initiative(project.initiative())), PageFiles.KIND, () -> files.ids(project));
     }
 }

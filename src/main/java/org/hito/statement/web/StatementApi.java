@@ -3,7 +3,7 @@ package org.hito.statement.web;
 import io.swagger.v3.oas.annotations.Operation;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import org.hito.audit.AuditReadFilter;
+import org.hito.audit.AccessAuditWriter;
 import org.hito.finance.statement.StatementScope;
 import org.hito.platform.web.ExpensiveExport;
 import org.hito.platform.web.XlsxSheet;
@@ -25,9 +25,9 @@ class StatementApi {
 
     private final FunderStatements statements;
     private final StatementFiles files;
-    private final AuditReadFilter reading;
+    private final AccessAuditWriter reading;
 
-    StatementApi(FunderStatements statements, StatementFiles files, AuditReadFilter reading) {
+    StatementApi(FunderStatements statements, StatementFiles files, AccessAuditWriter reading) {
         this.statements = statements;
         this.files = files;
         this.reading = reading;

@@ -9,14 +9,14 @@ import static org.mockito.Mockito.when;
 
 import java.io.OutputStream;
 import org.hito.assurance.proof.Proofs.Proof;
-import org.hito.audit.AuditReadFilter;
+import org.hito.audit.AccessAuditWriter;
 import org.junit.jupiter.api.Test;
 import org.springframework.mock.web.MockHttpServletResponse;
 
 /** Checks that a proof is sent completely or not at all. */
 class ProofZipDownloadTest {
 
-    private final ProofZipDownload send = new ProofZipDownload(mock(AuditReadFilter.class));
+    private final ProofZipDownload send = new ProofZipDownload(mock(AccessAuditWriter.class));
     private final Proof proof = mock(Proof.class);
     private final MockHttpServletResponse response = new MockHttpServletResponse();
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.audit.Difference;
-import org.hito.audit.record.SummaryCheck;
+import org.hito.audit.record.DisplayedRecordsCheck;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.testing.HitoTest;
@@ -59,7 +59,7 @@ class ShownFilesTest {
             """);
 
     @Autowired
-    SummaryCheck pages;
+    DisplayedRecordsCheck pages;
 
     @Autowired
     CreationScene scene;

@@ -6,7 +6,7 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
-import org.hito.audit.AuditReadFilter;
+import org.hito.audit.AccessAuditWriter;
 import org.hito.platform.web.Csv;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
@@ -17,10 +17,10 @@ import org.springframework.stereotype.Component;
 @Component
 class AuditedCsvDownload {
 
-    private final AuditReadFilter reading;
+    private final AccessAuditWriter reading;
     private final MessageSource messages;
 
-    AuditedCsvDownload(AuditReadFilter reading, MessageSource messages) {
+    AuditedCsvDownload(AccessAuditWriter reading, MessageSource messages) {
         this.reading = reading;
         this.messages = messages;
     }

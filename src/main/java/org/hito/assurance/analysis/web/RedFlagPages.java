@@ -12,7 +12,7 @@ import org.hito.assurance.analysis.RedFlag;
 import org.hito.assurance.analysis.RedFlags;
 import org.hito.assurance.analysis.RedFlags.Firm;
 import org.hito.assurance.analysis.RedFlags.FlaggedEntry;
-import org.hito.audit.AuditReadFilter;
+import org.hito.audit.AccessAuditWriter;
 import org.hito.history.AuditNames;
 import org.hito.history.InitiativeHistory.DescribedEntry;
 import org.hito.history.web.AuditEntryJson;
@@ -77,7 +77,7 @@ class RedFlagPages {
     private final RedFlags redFlags;
     private final AuditNames names;
     private final AuditedCsvDownload sheets;
-    private final AuditReadFilter reading;
+    private final AccessAuditWriter reading;
     private final CommunityCalendar calendar;
     private final MessageSource messages;
 
@@ -85,7 +85,7 @@ class RedFlagPages {
             RedFlags redFlags,
             AuditNames names,
             AuditedCsvDownload sheets,
-            AuditReadFilter reading,
+            AccessAuditWriter reading,
             CommunityCalendar calendar,
             MessageSource messages) {
         this.messages = messages;

@@ -15,7 +15,7 @@ import org.hito.audit.History.EntryRef;
 import org.hito.audit.RecordAlarm;
 import org.hito.audit.RecordCheck;
 import org.hito.audit.record.KnownDifferences;
-import org.hito.audit.record.SummaryCheck;
+import org.hito.audit.record.DisplayedRecordsCheck;
 import org.hito.history.AuditNames;
 import org.hito.history.DifferenceFormatter;
 import org.hito.history.DifferenceFormatter.Line;
@@ -50,7 +50,7 @@ public class AuditDifferences {
     private final DifferenceFormatter differenceFormatter;
     private final AuditNames auditNames;
     private final RecordCheck check;
-    private final SummaryCheck summaries;
+    private final DisplayedRecordsCheck summaries;
     private final People people;
     private final KnownDifferences known;
 
@@ -58,7 +58,7 @@ public class AuditDifferences {
             DifferenceFormatter differenceFormatter,
             AuditNames auditNames,
             RecordCheck check,
-            SummaryCheck summaries,
+            DisplayedRecordsCheck summaries,
             People people,
             KnownDifferences known) {
         this.known = known;

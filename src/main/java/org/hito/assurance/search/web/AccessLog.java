@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
-import org.hito.audit.AuditReadFilter;
-import org.hito.audit.AuditReadFilter.Export;
+import org.hito.audit.AccessAuditWriter;
+import org.hito.audit.AccessAuditWriter.Export;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.platform.ActingUser;
@@ -47,12 +47,12 @@ class AccessLog {
 
     private final Map<Fragment, Instant> loggedFragments = new ConcurrentHashMap<>();
 
-    private final AuditReadFilter auditLog;
+    private final AccessAuditWriter auditLog;
     private final CurrentUser currentUser;
     private final People people;
     private final Clock clock;
 
-    AccessLog(AuditReadFilter auditLog, CurrentUser currentUser, People people, Clock clock) {
+    AccessLog(AccessAuditWriter auditLog, CurrentUser currentUser, People people, Clock clock) {
         this.auditLog = auditLog;
         this.currentUser = currentUser;
         this.people = people;

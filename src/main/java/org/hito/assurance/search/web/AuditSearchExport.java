@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.hito.assurance.search.AuditSearch;
-import org.hito.audit.AuditReadFilter;
+import org.hito.audit.AccessAuditWriter;
 import org.hito.history.AuditExportColumns;
 import org.hito.history.AuditNames;
 import org.hito.history.InitiativeHistory.DescribedEntry;
@@ -41,7 +41,7 @@ class AuditSearchExport {
     private final AuditSearch search;
     private final AuditExportColumns facts;
     private final AuditNames names;
-    private final AuditReadFilter reading;
+    private final AccessAuditWriter reading;
     private final CommunityCalendar calendar;
     private final MessageSource texts;
     private final AuditEntryJsonWriter entries;
@@ -50,7 +50,7 @@ class AuditSearchExport {
             AuditSearch search,
             AuditExportColumns facts,
             AuditNames names,
-            AuditReadFilter reading,
+            AccessAuditWriter reading,
             CommunityCalendar calendar,
             MessageSource texts,
             AuditEntryJsonWriter entries) {

@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.UUID;
 import org.hito.assurance.search.OcelExport;
-import org.hito.audit.AuditReadFilter;
+import org.hito.audit.AccessAuditWriter;
 import org.hito.platform.Ids;
 import org.hito.platform.web.ExpensiveExport;
 import org.jspecify.annotations.Nullable;
@@ -24,9 +24,9 @@ import org.springframework.web.bind.annotation.RestController;
 class EventLogApi {
 
     private final OcelExport log;
-    private final AuditReadFilter reading;
+    private final AccessAuditWriter reading;
 
-    EventLogApi(OcelExport log, AuditReadFilter reading) {
+    EventLogApi(OcelExport log, AccessAuditWriter reading) {
         this.log = log;
         this.reading = reading;
     }

@@ -13,7 +13,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.audit.AuditReadFilter;
+import org.hito.audit.AccessAuditWriter;
 import org.hito.audit.record.LiveTables;
 import org.hito.integration.table.TableCatalogue;
 import org.hito.integration.table.TableDescription;
@@ -52,14 +52,14 @@ class TableApi {
     private final LiveTables tables;
     private final TableCatalogue catalogue;
     private final TableReader reader;
-    private final AuditReadFilter log;
+    private final AccessAuditWriter log;
     private final CommunityCalendar calendar;
 
     TableApi(
             LiveTables tables,
             TableCatalogue catalogue,
             TableReader reader,
-            AuditReadFilter log,
+            AccessAuditWriter log,
             CommunityCalendar calendar) {
         this.tables = tables;
         this.catalogue = catalogue;

@@ -15,16 +15,16 @@ import org.springframework.web.context.request.RequestContextHolder;
  * erasing it both find it.
  */
 @Component
-public class AuditReadFilter {
+public class AccessAuditWriter {
 
-    private static final String EXPORT = AuditReadFilter.class.getName() + ".export";
+    private static final String EXPORT = AccessAuditWriter.class.getName() + ".export";
 
     /** @param path the page whose content is exported, with its filters */
     public record Export(String path, String format) {}
 
     private final AuditLog auditLog;
 
-    AuditReadFilter(AuditLog auditLog) {
+    AccessAuditWriter(AuditLog auditLog) {
         this.auditLog = auditLog;
     }
 

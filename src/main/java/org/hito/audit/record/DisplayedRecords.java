@@ -18,7 +18,7 @@ import org.springframework.util.function.SingletonSupplier;
  *     used
  * @param listed ids of records that are compared one by one instead, or null
  */
-public record Summary(
+public record DisplayedRecords(
         Set<AuditStream> histories,
         Set<String> kinds,
         Predicate<Difference> shown,
@@ -26,9 +26,9 @@ public record Summary(
         @Nullable Supplier<Set<String>> listed) {
 
     /** Records that the page lists by id. The ids are loaded at most once. */
-    public static Summary listing(Set<AuditStream> histories, String kind, Supplier<Set<String>> ids) {
+    public static DisplayedRecords listing(Set<AuditStream> histories, String kind, Supplier<Set<String>> ids) {
         SingletonSupplier<Set<String>> once = SingletonSupplier.of(ids);
-        return new Summary(
+        return new DisplayedRecords(
                 histories,
                 Set.of(kind),
                 it -> it.ids().values().stream().anyMatch(once.obtain()::contains),
@@ -36,15 +36,15 @@ public record Summary(
                 once::obtain);
     }
 
-    public Summary(Set<AuditStream> histories, Set<String> kinds, Predicate<Difference> shown, boolean compared) {
+    public DisplayedRecords(Set<AuditStream> histories, Set<String> kinds, Predicate<Difference> shown, boolean compared) {
         this(histories, kinds, shown, compared, null);
     }
 
-    public Summary(AuditStream history, Set<String> kinds) {
+    public DisplayedRecords(AuditStream history, Set<String> kinds) {
         this(history, kinds, it -> true);
     }
 
-    public Summary(AuditStream history, Set<String> kinds, Predicate<Difference> shown) {
+    public DisplayedRecords(AuditStream history, Set<String> kinds, Predicate<Difference> shown) {
         this(Set.of(history), kinds, shown, true);
     }
 

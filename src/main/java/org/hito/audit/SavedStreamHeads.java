@@ -11,7 +11,7 @@ import java.util.TreeMap;
  * The heads (number and hash of the last entry) of audit streams that were saved outside the database, for detecting a
  * rewritten log. If two different hashes were saved for one entry, at most one can match.
  */
-final class NotedHeads {
+final class SavedStreamHeads {
 
     private static final NavigableMap<Long, Set<String>> NONE = new TreeMap<>();
 

@@ -15,13 +15,13 @@ import org.springframework.stereotype.Component;
 
 /** Finds the differences from the audit log that affect a page with lists or totals. */
 @Component
-public class SummaryCheck {
+public class DisplayedRecordsCheck {
 
     private final RecordsOnPages pages;
     private final RecordCheck records;
     private final FilesOnPages files;
 
-    SummaryCheck(RecordsOnPages pages, RecordCheck records, FilesOnPages files) {
+    DisplayedRecordsCheck(RecordsOnPages pages, RecordCheck records, FilesOnPages files) {
         this.pages = pages;
         this.records = records;
         this.files = files;
@@ -29,32 +29,32 @@ public class SummaryCheck {
 
     /** Selects the page's differences among those already known. */
     public Predicate<Difference> shownOn(String page) {
-        List<Summary> all = summaries(page);
-        return it -> all.stream().anyMatch(summary -> summary.covers(it));
+        List<DisplayedRecords> all = summaries(page);
+        return it -> all.stream().anyMatch(displayedRecords -> displayedRecords.covers(it));
     }
 
     /** Compares the records that the page shows, in one pass for those that share the same streams. */
     public List<Difference> on(String page) {
-        List<Summary> all = summaries(page);
-        List<Summary> compared = all.stream().filter(Summary::compared).toList();
+        List<DisplayedRecords> all = summaries(page);
+        List<DisplayedRecords> compared = all.stream().filter(DisplayedRecords::compared).toList();
         Stream<Difference> together = compared.stream()
-                .collect(groupingBy(Summary::histories, flatMapping(it -> it.kinds().stream(), toSet())))
+                .collect(groupingBy(DisplayedRecords::histories, flatMapping(it -> it.kinds().stream(), toSet())))
                 .entrySet()
                 .stream()
                 .flatMap(it -> records.in(it.getKey(), it.getValue()).stream())
-                .filter(it -> compared.stream().anyMatch(summary -> summary.covers(it)));
+                .filter(it -> compared.stream().anyMatch(displayedRecords -> displayedRecords.covers(it)));
         return Stream.concat(together, all.stream().flatMap(it -> listed(it).stream()))
                 .toList();
     }
 
-    private List<Difference> listed(Summary summary) {
-        Supplier<Set<String>> listed = summary.listed();
+    private List<Difference> listed(DisplayedRecords displayedRecords) {
+        Supplier<Set<String>> listed = displayedRecords.listed();
         return listed == null || listed.get().isEmpty()
                 ? List.of()
-                : records.named(summary.histories(), summary.kinds(), listed.get());
+                : records.named(displayedRecords.histories(), displayedRecords.kinds(), listed.get());
     }
 
-    private List<Summary> summaries(String page) {
+    private List<DisplayedRecords> summaries(String page) {
         return Stream.concat(pages.on(page).stream(), files.on(page).stream()).toList();
     }
 }
