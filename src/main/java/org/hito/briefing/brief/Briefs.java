@@ -38,7 +38,7 @@ public class Briefs {
     private final RoundList rounds;
     private final InitiativeHealth health;
     private final Consultations consultations;
-    private final PreviousDecision previousDecision;
+    private final PreviousDecisionSections previousDecisionSections;
     private final BriefTexts texts;
 
     Briefs(
@@ -46,13 +46,13 @@ public class Briefs {
             RoundList rounds,
             InitiativeHealth health,
             Consultations consultations,
-            PreviousDecision previousDecision,
+            PreviousDecisionSections previousDecisionSections,
             BriefTexts texts) {
         this.readers = readers;
         this.rounds = rounds;
         this.health = health;
         this.consultations = consultations;
-        this.previousDecision = previousDecision;
+        this.previousDecisionSections = previousDecisionSections;
         this.texts = texts;
     }
 
@@ -61,7 +61,7 @@ public class Briefs {
         Item item = rounds.item(itemId);
         UUID initiative = item.initiative();
         if (initiative == null) {
-            return new Brief(List.of(), filled(previousDecision.of(item, null)), null);
+            return new Brief(List.of(), filled(previousDecisionSections.of(item, null)), null);
         }
         Optional<Facts> facts = facts(item, initiative);
         Optional<Health> status =
@@ -81,7 +81,7 @@ public class Briefs {
         Previous previous = facts.map(Facts::previous).orElse(null);
         return new Brief(
                 filled(summary),
-                filled(previousDecision.of(item, previous)),
+                filled(previousDecisionSections.of(item, previous)),
                 previous == null ? null : previous.changes());
     }
 

@@ -56,12 +56,12 @@ class YearReader implements SubmissionReader {
                         .map(it -> facts(it, all)));
     }
 
-    private Facts facts(YearDocument paper, List<YearDocument> all) {
-        YearView year = view(paper);
+    private Facts facts(YearDocument document, List<YearDocument> all) {
+        YearView year = view(document);
         List<YearDocument> sameKind =
-                all.stream().filter(it -> it.kind() == paper.kind()).toList();
+                all.stream().filter(it -> it.kind() == document.kind()).toList();
         Previous previous = sameKind.stream()
-                .filter(it -> it.item() != null && it.number() < paper.number())
+                .filter(it -> it.item() != null && it.number() < document.number())
                 .max(Comparator.comparingInt(YearDocument::number))
                 .map(it -> new Previous(
                         Objects.requireNonNull(it.item()), values(year).changesSince(values(view(it))), List.of()))
@@ -74,7 +74,7 @@ class YearReader implements SubmissionReader {
                 .orElse(List.of());
         return new Facts(
                 cost,
-                risks(year, paper.kind()),
+                risks(year, document.kind()),
                 request -> sameKind.stream().anyMatch(it -> request.id().equals(it.request())),
                 previous);
     }
@@ -126,7 +126,7 @@ class YearReader implements SubmissionReader {
         return values;
     }
 
-    private YearView view(YearDocument paper) {
-        return json.readValue(paper.content(), YearView.class);
+    private YearView view(YearDocument document) {
+        return json.readValue(document.content(), YearView.class);
     }
 }

@@ -42,7 +42,7 @@ public class MeetingPack {
     private final Semaphore slots = new Semaphore(CONCURRENT_PACKS, true);
     private final Bodies bodies;
     private final AgendaItems items;
-    private final PointChapters points;
+    private final AgendaItemChapters points;
     private final AdvisoryChapter advisory;
     private final PackPrinter printer;
     private final PackBinder binder;
@@ -52,7 +52,7 @@ public class MeetingPack {
     MeetingPack(
             Bodies bodies,
             AgendaItems items,
-            PointChapters points,
+            AgendaItemChapters points,
             AdvisoryChapter advisory,
             PackPrinter printer,
             PackBinder binder,

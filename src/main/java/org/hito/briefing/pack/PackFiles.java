@@ -77,7 +77,7 @@ final class PackFiles implements AutoCloseable {
             if (pages > Math.min(MAX_FILE_PAGES, MAX_TOTAL_PAGES - attachedPages)) {
                 return PackDocument.linked(upload.name(), path, Omission.TOO_LARGE);
             }
-            StaticPages.copy(document, copy);
+            PdfSanitiser.copy(document, copy);
             attachedBytes += upload.content().length();
             attachedPages += pages;
             return PackDocument.included(new PdfPart(upload.name(), copy, pages), path);

@@ -34,7 +34,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 class PackContentTest {
 
     @Autowired
-    PointChapters chapters;
+    AgendaItemChapters chapters;
 
     @Autowired
     SessionOfTask sessions;

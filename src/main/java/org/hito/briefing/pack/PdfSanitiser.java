@@ -15,7 +15,7 @@ import org.apache.pdfbox.pdmodel.PDPage;
 import org.apache.pdfbox.pdmodel.interactive.annotation.PDAnnotation;
 
 /** Copies the visible pages of an uploaded PDF without its scripts, actions and embedded files. */
-final class StaticPages {
+final class PdfSanitiser {
 
     private static final Set<COSName> CATALOG_KEYS = Set.of(COSName.TYPE, COSName.PAGES, COSName.OCPROPERTIES);
     private static final Set<COSName> PAGE_KEYS = Set.of(
@@ -31,7 +31,7 @@ final class StaticPages {
     private static final Set<COSName> ANNOTATION_KEYS =
             Set.of(COSName.TYPE, COSName.RECT, COSName.AP, COSName.AS, COSName.F, COSName.CONTENTS);
 
-    private StaticPages() {}
+    private PdfSanitiser() {}
 
     static void copy(PDDocument source, Path target) throws IOException {
         source.getDocumentCatalog().getCOSObject().keySet().retainAll(CATALOG_KEYS);

@@ -21,14 +21,14 @@ import org.springframework.stereotype.Component;
  * decision on the same matter.
  */
 @Component
-class PreviousDecision {
+class PreviousDecisionSections {
 
     private final RoundList rounds;
     private final RoundAccess access;
     private final ConditionList conditions;
     private final BriefTexts texts;
 
-    PreviousDecision(RoundList rounds, RoundAccess access, ConditionList conditions, BriefTexts texts) {
+    PreviousDecisionSections(RoundList rounds, RoundAccess access, ConditionList conditions, BriefTexts texts) {
         this.rounds = rounds;
         this.access = access;
         this.conditions = conditions;

@@ -28,7 +28,7 @@ import org.springframework.stereotype.Component;
 
 /** Renders the chapter on one agenda item for a session's meeting pack: its brief, then its documents. */
 @Component
-class PointChapters {
+class AgendaItemChapters {
 
     /** For the summary of a submission, whose full text follows in its document. */
     private static final int MAX_PARAGRAPH_LENGTH = 600;
@@ -47,17 +47,17 @@ class PointChapters {
     private final RoundAccess access;
     private final ChairCandidates candidates;
     private final Briefs briefs;
-    private final PointDocuments documents;
+    private final AgendaItemDocuments documents;
     private final PackPrinter printer;
     private final ItemTitles titles;
     private final CurrentUser currentUser;
 
-    PointChapters(
+    AgendaItemChapters(
             RoundList rounds,
             RoundAccess access,
             ChairCandidates candidates,
             Briefs briefs,
-            PointDocuments documents,
+            AgendaItemDocuments documents,
             PackPrinter printer,
             ItemTitles titles,
             CurrentUser currentUser) {

@@ -39,7 +39,7 @@ import tools.jackson.databind.json.JsonMapper;
  * page.
  */
 @Component
-class PointDocuments {
+class AgendaItemDocuments {
 
     private static final Pattern ATTACHMENT = Pattern.compile("/sessions/[^/]+/papers/([^/]+)");
     private static final Pattern MINUTES = Pattern.compile("/minutes/([^/]+)");
@@ -60,7 +60,7 @@ class PointDocuments {
     private final ItemTitles titles;
     private final JsonMapper json;
 
-    PointDocuments(
+    AgendaItemDocuments(
             AgendaAttachments attachmentAccess,
             AgendaDocumentTable attachments,
             MinutesAccess minutesAccess,
@@ -153,9 +153,9 @@ class PointDocuments {
         return withAnnexes(request, dossierPdf.print(initiative, dossier), annexes);
     }
 
-    private List<PackDocument> year(Request request, VisibleYears.FrozenDocument paper) throws IOException {
-        return paper.intact()
-                ? request.included(printer.print(request.session(), "year", request.name(), paper.year()))
+    private List<PackDocument> year(Request request, VisibleYears.FrozenDocument document) throws IOException {
+        return document.intact()
+                ? request.included(printer.print(request.session(), "year", request.name(), document.year()))
                 : request.linked(Omission.CHANGED);
     }
 
