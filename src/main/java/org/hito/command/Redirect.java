@@ -11,14 +11,14 @@ public record Redirect(String path, Map<String, Object> flash) {
         return new Redirect(other, flash);
     }
 
-    /** @param notice a message key, or a text that is already translated */
-    public Redirect notice(String notice) {
-        return with("notice", notice);
+    /** @param flashMessage a message key, or a text that is already translated */
+    public Redirect notice(String flashMessage) {
+        return with("notice", flashMessage);
     }
 
     /** @param tone {@code good}, {@code warm} or {@code bad} */
-    public Redirect notice(String notice, String tone) {
-        return notice(notice).with("noticeTone", tone);
+    public Redirect notice(String flashMessage, String tone) {
+        return notice(flashMessage).with("noticeTone", tone);
     }
 
     public Redirect with(String attribute, Object value) {

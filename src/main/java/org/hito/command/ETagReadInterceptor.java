@@ -31,14 +31,14 @@ import org.springframework.web.servlet.mvc.method.annotation.ResponseBodyAdvice;
  * of the body, so it must not cause a 304.
  */
 @ControllerAdvice
-class TaggedReads implements HandlerInterceptor, WebMvcConfigurer, ResponseBodyAdvice<Object> {
+class ETagReadInterceptor implements HandlerInterceptor, WebMvcConfigurer, ResponseBodyAdvice<Object> {
 
-    private static final String STATE = TaggedReads.class.getName() + ".state";
+    private static final String STATE = ETagReadInterceptor.class.getName() + ".state";
 
     private final ObjectProvider<EntityTags> tags;
     private final SingletonSupplier<Map<String, CommandDefinition<?, ?>>> bySource;
 
-    TaggedReads(ObjectProvider<Commands> commands, ObjectProvider<EntityTags> tags) {
+    ETagReadInterceptor(ObjectProvider<Commands> commands, ObjectProvider<EntityTags> tags) {
         this.tags = tags;
         // Of the commands that share a source, the one with the fewest path variables can find its subject there.
         Comparator<CommandDefinition<?, ?>> variables =

@@ -13,7 +13,7 @@ import org.springframework.web.servlet.ModelAndView;
  * Thrown when a hand-written edit form is submitted after another user has changed the record. It rolls back the request and
  * shows the conflict page.
  */
-final class StaleEdit extends RuntimeException {
+final class StaleEditException extends RuntimeException {
 
     /**
      * @param typed the user's own changes
@@ -24,7 +24,7 @@ final class StaleEdit extends RuntimeException {
 
     private final transient Page page;
 
-    StaleEdit(Page page) {
+    StaleEditException(Page page) {
         this.page = page;
     }
 
@@ -33,7 +33,7 @@ final class StaleEdit extends RuntimeException {
     static class Handler {
 
         @ExceptionHandler
-        ModelAndView show(StaleEdit stale) {
+        ModelAndView show(StaleEditException stale) {
             return new ModelAndView("form/stale-edit", Map.of("stale", stale.page), HttpStatus.CONFLICT);
         }
     }
