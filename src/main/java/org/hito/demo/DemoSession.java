@@ -13,7 +13,7 @@ import org.hito.command.Commands;
 import org.hito.command.Target;
 import org.hito.council.body.Bodies;
 import org.hito.council.item.Item;
-import org.hito.council.round.AgendaItems;
+import org.hito.council.round.AgendaVoteTransfers;
 import org.hito.council.round.CastBallot;
 import org.hito.council.round.RecusalRequest;
 import org.hito.council.round.Recuse;
@@ -59,7 +59,7 @@ class DemoSession {
     private final RoundList rounds;
     private final DemoBodies bodies;
     private final Bodies councils;
-    private final AgendaItems items;
+    private final AgendaVoteTransfers items;
     private final DemoInitiatives initiatives;
     private final NoticePeriod notice;
     private final ConveneSession convene;
@@ -76,7 +76,7 @@ class DemoSession {
             RoundList rounds,
             DemoBodies bodies,
             Bodies councils,
-            AgendaItems items,
+            AgendaVoteTransfers items,
             DemoInitiatives initiatives,
             NoticePeriod notice,
             ConveneSession convene,

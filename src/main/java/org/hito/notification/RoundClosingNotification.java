@@ -7,7 +7,7 @@ import java.time.LocalDate;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.council.agenda.RoundsClosing;
+import org.hito.council.agenda.RoundDeadlineFinder;
 import org.hito.council.round.Round;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.WorkingDays;
@@ -26,7 +26,7 @@ class RoundClosingNotification implements NotificationKind {
 
     private final Outbox outbox;
     private final RoundNotificationContent rounds;
-    private final RoundsClosing closing;
+    private final RoundDeadlineFinder closing;
     private final WorkingDays days;
     private final DailyMailSchedule morning;
     private final NotificationSettings settings;
@@ -36,7 +36,7 @@ class RoundClosingNotification implements NotificationKind {
     RoundClosingNotification(
             Outbox outbox,
             RoundNotificationContent rounds,
-            RoundsClosing closing,
+            RoundDeadlineFinder closing,
             WorkingDays days,
             DailyMailSchedule morning,
             NotificationSettings settings,

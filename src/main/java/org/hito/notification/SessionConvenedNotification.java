@@ -15,7 +15,7 @@ import org.hito.council.body.Body;
 import org.hito.council.body.Seat;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemTitles;
-import org.hito.council.round.AgendaItems;
+import org.hito.council.round.AgendaVoteTransfers;
 import org.hito.council.session.AgendaPoint;
 import org.hito.council.session.AgendaStatus;
 import org.hito.council.session.Session;
@@ -46,7 +46,7 @@ class SessionConvenedNotification implements NotificationKind {
     private final SessionOfTask sessions;
     private final SessionCalendar calendar;
     private final Bodies bodies;
-    private final AgendaItems items;
+    private final AgendaVoteTransfers items;
     private final ItemTitles titles;
     private final DateFormatter dateFormatter;
     private final MessageSource texts;
@@ -57,7 +57,7 @@ class SessionConvenedNotification implements NotificationKind {
             SessionOfTask sessions,
             SessionCalendar calendar,
             Bodies bodies,
-            AgendaItems items,
+            AgendaVoteTransfers items,
             ItemTitles titles,
             DateFormatter dateFormatter,
             MessageSource texts,

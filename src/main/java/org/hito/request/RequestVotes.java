@@ -5,7 +5,7 @@ import java.util.UUID;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundAccess;
 import org.hito.council.round.RoundList;
-import org.hito.council.round.RoundsOfInitiative;
+import org.hito.council.round.InitiativeRoundUpdater;
 import org.hito.document.DocumentView;
 import org.hito.initiative.document.ReadGrant;
 import org.springframework.stereotype.Component;
@@ -20,9 +20,9 @@ class RequestVotes implements ReadGrant {
     private final RequestDocuments papers;
     private final RoundList rounds;
     private final RoundAccess access;
-    private final RoundsOfInitiative openRounds;
+    private final InitiativeRoundUpdater openRounds;
 
-    RequestVotes(RequestDocuments papers, RoundList rounds, RoundAccess access, RoundsOfInitiative openRounds) {
+    RequestVotes(RequestDocuments papers, RoundList rounds, RoundAccess access, InitiativeRoundUpdater openRounds) {
         this.papers = papers;
         this.rounds = rounds;
         this.access = access;

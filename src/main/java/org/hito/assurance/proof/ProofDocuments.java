@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.audit.AuditStream;
 import org.hito.audit.AuditedValue;
-import org.hito.council.minutes.CanonicalText;
+import org.hito.council.minutes.CanonicalMinutesText;
 import org.hito.council.minutes.Minutes;
 import org.hito.council.minutes.MinutesList;
 import org.hito.council.minutes.MinutesPdf;
@@ -47,7 +47,7 @@ class ProofDocuments {
     private final ReadDocument read;
     private final DossierPdf dossierPdf;
     private final MinutesPdf minutesPdf;
-    private final CanonicalText canonical;
+    private final CanonicalMinutesText canonical;
     private final Initiatives initiatives;
     private final FrozenDossiers dossiers;
     private final MinutesList minutesList;
@@ -59,7 +59,7 @@ class ProofDocuments {
             ReadDocument read,
             DossierPdf dossierPdf,
             MinutesPdf minutesPdf,
-            CanonicalText canonical,
+            CanonicalMinutesText canonical,
             Initiatives initiatives,
             FrozenDossiers dossiers,
             MinutesList minutesList,

@@ -9,7 +9,7 @@ import java.util.concurrent.Semaphore;
 import org.hito.briefing.brief.BriefTexts;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
-import org.hito.council.round.AgendaItems;
+import org.hito.council.round.AgendaVoteTransfers;
 import org.hito.council.session.AgendaPoint;
 import org.hito.council.session.AgendaStatus;
 import org.hito.council.session.Session;
@@ -41,7 +41,7 @@ public class MeetingPack {
 
     private final Semaphore slots = new Semaphore(CONCURRENT_PACKS, true);
     private final Bodies bodies;
-    private final AgendaItems items;
+    private final AgendaVoteTransfers items;
     private final AgendaItemChapters points;
     private final AdvisoryChapter advisory;
     private final PackPrinter printer;
@@ -51,7 +51,7 @@ public class MeetingPack {
 
     MeetingPack(
             Bodies bodies,
-            AgendaItems items,
+            AgendaVoteTransfers items,
             AgendaItemChapters points,
             AdvisoryChapter advisory,
             PackPrinter printer,

@@ -31,16 +31,16 @@ public class GiveOpinion {
     }
 
     public Permission permission(OpinionRequest request, ConsultationViewer reader) {
-        Adviser asked = request.adviser(reader.person()).orElse(null);
+        Adviser askedAdviser = request.adviser(reader.person()).orElse(null);
         return reader.whileOpen(
                         request,
                         Permission.granted()
-                                .unless(asked == null, () -> new NotAllowed("problem.opinion-in-person"))
+                                .unless(askedAdviser == null, () -> new NotAllowed("problem.opinion-in-person"))
                                 .unless(
-                                        asked != null && !reader.seats().contains(asked.seat()),
+                                        askedAdviser != null && !reader.seats().contains(askedAdviser.seat()),
                                         () -> new NotAllowed("problem.opinion-seat-left")))
                 .unless(reader.now().isAfter(request.deadline()), () -> new StateConflict("problem.consultation-over"))
-                .unless(asked != null && asked.given() != null, () -> StateConflict.harmless("problem.opinion-given"));
+                .unless(askedAdviser != null && askedAdviser.given() != null, () -> StateConflict.harmless("problem.opinion-given"));
     }
 
     /** Records the opinion from a seat's task. The caller completes the task. */

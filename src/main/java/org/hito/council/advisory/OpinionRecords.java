@@ -162,10 +162,10 @@ class OpinionRecords implements RecordDeclaration {
                                 """)));
     }
 
-    private static @Nullable Object sorted(@Nullable Object told) {
-        return told instanceof List<?> all
+    private static @Nullable Object sorted(@Nullable Object logged) {
+        return logged instanceof List<?> all
                 ? all.stream().map(String::valueOf).sorted().toList()
-                : told;
+                : logged;
     }
 
     private Rows of(String query) {
@@ -174,15 +174,15 @@ class OpinionRecords implements RecordDeclaration {
 
     /** Entries from earlier versions have only each document's name and hash. */
     private static void given(Map<String, @Nullable Object> request) {
-        Map<String, @Nullable Object> said = new LinkedHashMap<>();
-        if (request.get(PAPERS) instanceof List<?> papers) {
-            for (Object it : papers) {
-                if (it instanceof Map<?, ?> paper) {
-                    said.put(String.valueOf(paper.get("name")), paper.get("sha256"));
+        Map<String, @Nullable Object> hashesByName = new LinkedHashMap<>();
+        if (request.get(PAPERS) instanceof List<?> documents) {
+            for (Object it : documents) {
+                if (it instanceof Map<?, ?> document) {
+                    hashesByName.put(String.valueOf(document.get("name")), document.get("sha256"));
                 }
             }
         }
-        request.put(EVIDENCE, said);
+        request.put(EVIDENCE, hashesByName);
         request.put(PAPERS, SubmittedDocuments.fromStored(request.get(PAPERS)));
     }
 

@@ -39,25 +39,25 @@ import org.springframework.web.server.ResponseStatusException;
         errors = CommandRoute.Errors.ALL)
 public class AddBody implements InputCommand<None, AddBody.NewBody, Body> {
 
-    private final Administration administration;
+    private final BodyAdminPermission bodyAdminPermission;
     private final BodyTable table;
     private final RuleVersions versions;
-    private final BodyOfInitiative ofInitiative;
+    private final InitiativeCouncilAssigner ofInitiative;
     private final CommunityCalendar calendar;
     private final BodyAuditWriter auditLog;
     private final CurrentUser currentUser;
     private final Clock clock;
 
     AddBody(
-            Administration administration,
+            BodyAdminPermission bodyAdminPermission,
             BodyTable table,
             RuleVersions versions,
-            BodyOfInitiative ofInitiative,
+            InitiativeCouncilAssigner ofInitiative,
             CommunityCalendar calendar,
             BodyAuditWriter auditLog,
             CurrentUser currentUser,
             Clock clock) {
-        this.administration = administration;
+        this.bodyAdminPermission = bodyAdminPermission;
         this.table = table;
         this.versions = versions;
         this.ofInitiative = ofInitiative;
@@ -79,7 +79,7 @@ public class AddBody implements InputCommand<None, AddBody.NewBody, Body> {
 
     @Override
     public Permission permission(None subject) {
-        return administration.permission();
+        return bodyAdminPermission.permission();
     }
 
     @Override

@@ -27,19 +27,19 @@ public class AddSeat implements InputCommand<Body, AddSeat.NewSeat, Body> {
     /** An advisory council has nine members from nine firms (Q31). */
     private static final int ADVISERS = 9;
 
-    private final Administration administration;
+    private final BodyAdminPermission bodyAdminPermission;
     private final BodyTable table;
     private final AdviserFirms firms;
     private final BodyAuditWriter auditLog;
     private final CommunityCalendar calendar;
 
     AddSeat(
-            Administration administration,
+            BodyAdminPermission bodyAdminPermission,
             BodyTable table,
             AdviserFirms firms,
             BodyAuditWriter auditLog,
             CommunityCalendar calendar) {
-        this.administration = administration;
+        this.bodyAdminPermission = bodyAdminPermission;
         this.table = table;
         this.firms = firms;
         this.auditLog = auditLog;
@@ -58,7 +58,7 @@ public class AddSeat implements InputCommand<Body, AddSeat.NewSeat, Body> {
 
     @Override
     public Permission permission(Body body) {
-        return administration.permission().and(body.active());
+        return bodyAdminPermission.permission().and(body.active());
     }
 
     @Override

@@ -104,8 +104,8 @@ public class AdviserFirms {
                 .count();
     }
 
-    private static Set<UUID> ids(List<Seat> seats, Predicate<Seat> told) {
-        return seats.stream().filter(told).map(Seat::id).collect(Collectors.toUnmodifiableSet());
+    private static Set<UUID> ids(List<Seat> seats, Predicate<Seat> condition) {
+        return seats.stream().filter(condition).map(Seat::id).collect(Collectors.toUnmodifiableSet());
     }
 
     /** Throws for a legacy advisory council without an initiative, whose seats cannot be filled. */

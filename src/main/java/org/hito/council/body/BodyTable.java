@@ -292,8 +292,8 @@ public class BodyTable {
         return ended;
     }
 
-    private static List<Tenure> ended(JdbcClient.StatementSpec asked, UUID seat, LocalDate lastDay) {
-        return asked.param("seat", seat)
+    private static List<Tenure> ended(JdbcClient.StatementSpec statement, UUID seat, LocalDate lastDay) {
+        return statement.param("seat", seat)
                 .param("last", lastDay)
                 .query((row, n) ->
                         new Tenure(row.getObject("holder", UUID.class), row.getObject("since", LocalDate.class)))

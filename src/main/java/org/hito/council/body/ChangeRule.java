@@ -35,7 +35,7 @@ import org.springframework.http.HttpStatus;
         customPage = true)
 public class ChangeRule implements InputCommand<Body, ChangeRule.NewRule, RuleVersion>, InlineEdit<Body> {
 
-    private final Administration administration;
+    private final BodyAdminPermission bodyAdminPermission;
     private final BodyTable table;
     private final RuleVersions versions;
     private final CommunityCalendar calendar;
@@ -45,7 +45,7 @@ public class ChangeRule implements InputCommand<Body, ChangeRule.NewRule, RuleVe
     private final CouncilChangeNotifications notifications;
 
     ChangeRule(
-            Administration administration,
+            BodyAdminPermission bodyAdminPermission,
             BodyTable table,
             RuleVersions versions,
             CommunityCalendar calendar,
@@ -53,7 +53,7 @@ public class ChangeRule implements InputCommand<Body, ChangeRule.NewRule, RuleVe
             CurrentUser currentUser,
             Clock clock,
             CouncilChangeNotifications notifications) {
-        this.administration = administration;
+        this.bodyAdminPermission = bodyAdminPermission;
         this.table = table;
         this.versions = versions;
         this.calendar = calendar;
@@ -69,7 +69,7 @@ public class ChangeRule implements InputCommand<Body, ChangeRule.NewRule, RuleVe
 
     @Override
     public Permission permission(Body body) {
-        return administration.permission();
+        return bodyAdminPermission.permission();
     }
 
     @Override

@@ -20,17 +20,17 @@ import org.springframework.context.ApplicationEventPublisher;
 @Irreversible("confirm.end-substitute")
 public class EndSubstitute implements ButtonCommand<SeatContext, Body> {
 
-    private final Administration administration;
+    private final BodyAdminPermission bodyAdminPermission;
     private final BodyTable table;
     private final BodyAuditWriter auditLog;
     private final ApplicationEventPublisher events;
 
     EndSubstitute(
-            Administration administration,
+            BodyAdminPermission bodyAdminPermission,
             BodyTable table,
             BodyAuditWriter auditLog,
             ApplicationEventPublisher events) {
-        this.administration = administration;
+        this.bodyAdminPermission = bodyAdminPermission;
         this.table = table;
         this.auditLog = auditLog;
         this.events = events;
@@ -38,7 +38,7 @@ public class EndSubstitute implements ButtonCommand<SeatContext, Body> {
 
     @Override
     public Permission permission(SeatContext context) {
-        return administration.orHolderOf(context.seat());
+        return bodyAdminPermission.orHolderOf(context.seat());
     }
 
     @Override

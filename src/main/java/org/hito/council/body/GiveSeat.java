@@ -39,29 +39,29 @@ import org.springframework.format.annotation.DateTimeFormat;
 public class GiveSeat
         implements InputCommand<SeatContext, GiveSeat.Holder, Body>, Versioned<SeatContext>, InlineEdit<SeatContext> {
 
-    private final Seating seating;
+    private final SeatLoader seatLoader;
     private final AdviserFirms firms;
     private final BodyTable table;
     private final BodyAuditWriter auditLog;
-    private final Administration administration;
+    private final BodyAdminPermission bodyAdminPermission;
     private final ApplicationEventPublisher events;
-    private final GiveChair chairs;
+    private final ElectedChairTerms chairs;
     private final Bodies bodies;
 
     GiveSeat(
-            Seating seating,
+            SeatLoader seatLoader,
             AdviserFirms firms,
             BodyTable table,
             BodyAuditWriter auditLog,
-            Administration administration,
+            BodyAdminPermission bodyAdminPermission,
             ApplicationEventPublisher events,
-            GiveChair chairs,
+            ElectedChairTerms chairs,
             Bodies bodies) {
-        this.seating = seating;
+        this.seatLoader = seatLoader;
         this.firms = firms;
         this.table = table;
         this.auditLog = auditLog;
-        this.administration = administration;
+        this.bodyAdminPermission = bodyAdminPermission;
         this.events = events;
         this.chairs = chairs;
         this.bodies = bodies;
@@ -78,7 +78,7 @@ public class GiveSeat
 
     @Override
     public Permission permission(SeatContext context) {
-        return administration.permission();
+        return bodyAdminPermission.permission();
     }
 
     @Override
@@ -88,7 +88,7 @@ public class GiveSeat
 
     @Override
     public List<EditField> fields(SeatContext context, Target posted) {
-        return List.of(seating.personField(context.seat().holder()), EditField.of("since", "council.seat.from", null));
+        return List.of(seatLoader.personField(context.seat().holder()), EditField.of("since", "council.seat.from", null));
     }
 
     @Override
@@ -100,7 +100,7 @@ public class GiveSeat
     @Override
     public Body execute(SeatContext context, Holder input, InputCheck check) {
         LocalDate since = Objects.requireNonNullElse(input.since(), context.today());
-        give(context, seating.person(input.person()), since, input.post());
+        give(context, seatLoader.person(input.person()), since, input.post());
         return context.body();
     }
 
@@ -115,9 +115,9 @@ public class GiveSeat
             firms.requireSoleAdviser(
                     locked.body(), locked.seat(), table.seats(locked.body().id(), locked.today()));
         }
-        seating.mustBeEligible(holder, since, locked.today());
+        seatLoader.mustBeEligible(holder, since, locked.today());
         Seat seat = locked.seat();
-        seating.mustHaveNoSeat(holder, locked, seat.hasSubstitute(holder));
+        seatLoader.mustHaveNoSeat(holder, locked, seat.hasSubstitute(holder));
         if (table.endedAfter(seatId, since)) {
             throw StateConflict.harmless("problem.tenure-overlaps");
         }

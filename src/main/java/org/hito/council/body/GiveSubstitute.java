@@ -41,27 +41,27 @@ public class GiveSubstitute
                 Versioned<SeatContext>,
                 InlineEdit<SeatContext> {
 
-    private final Seating seating;
+    private final SeatLoader seatLoader;
     private final BodyTable table;
     private final BodyAuditWriter auditLog;
     private final EndSubstitute previous;
-    private final Administration administration;
+    private final BodyAdminPermission bodyAdminPermission;
     private final ApplicationEventPublisher events;
     private final Bodies bodies;
 
     GiveSubstitute(
-            Seating seating,
+            SeatLoader seatLoader,
             BodyTable table,
             BodyAuditWriter auditLog,
             EndSubstitute previous,
-            Administration administration,
+            BodyAdminPermission bodyAdminPermission,
             ApplicationEventPublisher events,
             Bodies bodies) {
-        this.seating = seating;
+        this.seatLoader = seatLoader;
         this.table = table;
         this.auditLog = auditLog;
         this.previous = previous;
-        this.administration = administration;
+        this.bodyAdminPermission = bodyAdminPermission;
         this.events = events;
         this.bodies = bodies;
     }
@@ -74,7 +74,7 @@ public class GiveSubstitute
 
     @Override
     public Permission permission(SeatContext context) {
-        return administration.orHolderOf(context.seat());
+        return bodyAdminPermission.orHolderOf(context.seat());
     }
 
     @Override
@@ -86,7 +86,7 @@ public class GiveSubstitute
     public List<EditField> fields(SeatContext context, Target posted) {
         Seat.Substitute current = context.seat().substitute();
         return List.of(
-                seating.personField(current == null ? null : current.person()),
+                seatLoader.personField(current == null ? null : current.person()),
                 EditField.of("since", "council.seat.from", null),
                 EditField.of("until", "council.substitute.until", null));
     }
@@ -108,16 +108,16 @@ public class GiveSubstitute
 
     @Override
     public Body execute(SeatContext context, Substitute input, InputCheck check) {
-        UUID person = seating.person(input.person());
+        UUID person = seatLoader.person(input.person());
         check.validate();
         LocalDate since = Objects.requireNonNullElse(input.since(), context.today());
         LocalDate until = input.until();
-        seating.mustBeEligible(person, since, context.today());
+        seatLoader.mustBeEligible(person, since, context.today());
         if (until != null && until.isBefore(since)) {
             throw new BadInput("problem.until-before-since");
         }
         Seat seat = context.seat();
-        seating.mustHaveNoSeat(person, context, seat.heldBy(person));
+        seatLoader.mustHaveNoSeat(person, context, seat.heldBy(person));
         previous.end(seat, since.minusDays(1));
         Seat.Substitute substitute = new Seat.Substitute(person, since, until);
         table.substitute(seat.id(), substitute);

@@ -39,21 +39,21 @@ public class MoveInitiative
             @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String council,
             @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String grounds) {}
 
-    private final Administration administration;
+    private final BodyAdminPermission bodyAdminPermission;
     private final InitiativeAccess access;
     private final Bodies bodies;
     private final BodyTable table;
-    private final BodyOfInitiative assignment;
+    private final InitiativeCouncilAssigner assignment;
     private final CommunityCalendar calendar;
 
     MoveInitiative(
-            Administration administration,
+            BodyAdminPermission bodyAdminPermission,
             InitiativeAccess access,
             Bodies bodies,
             BodyTable table,
-            BodyOfInitiative assignment,
+            InitiativeCouncilAssigner assignment,
             CommunityCalendar calendar) {
-        this.administration = administration;
+        this.bodyAdminPermission = bodyAdminPermission;
         this.access = access;
         this.bodies = bodies;
         this.table = table;
@@ -73,7 +73,7 @@ public class MoveInitiative
 
     @Override
     public Permission permission(Movable subject) {
-        return administration
+        return bodyAdminPermission
                 .permission()
                 .unless(!subject.initiative().status().open(), () -> new StateConflict("problem.initiative-is.CLOSED"));
     }

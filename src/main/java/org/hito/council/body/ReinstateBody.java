@@ -16,7 +16,7 @@ import org.hito.platform.StateConflict;
         errors = CommandRoute.Errors.ALL)
 class ReinstateBody implements ButtonCommand<Body, Body> {
 
-    private final Administration administration;
+    private final BodyAdminPermission bodyAdminPermission;
     private final Bodies bodies;
     private final BodyTable table;
     private final BodyAuditWriter auditLog;
@@ -24,13 +24,13 @@ class ReinstateBody implements ButtonCommand<Body, Body> {
     private final CommunityCalendar calendar;
 
     ReinstateBody(
-            Administration administration,
+            BodyAdminPermission bodyAdminPermission,
             Bodies bodies,
             BodyTable table,
             BodyAuditWriter auditLog,
             CommunitySettingEditor settings,
             CommunityCalendar calendar) {
-        this.administration = administration;
+        this.bodyAdminPermission = bodyAdminPermission;
         this.bodies = bodies;
         this.table = table;
         this.auditLog = auditLog;
@@ -40,7 +40,7 @@ class ReinstateBody implements ButtonCommand<Body, Body> {
 
     @Override
     public Permission permission(Body body) {
-        return administration
+        return bodyAdminPermission
                 .permission()
                 .unless(!body.retired(), () -> StateConflict.harmless("problem.body-not-retired"));
     }

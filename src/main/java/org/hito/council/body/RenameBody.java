@@ -32,7 +32,7 @@ class RenameBody implements InputCommand<Body, RenameBody.BodyName, Body>, Inlin
 
     public record BodyName(@Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String name) {}
 
-    private final Administration administration;
+    private final BodyAdminPermission bodyAdminPermission;
     private final BodyTable table;
     private final BodyAuditWriter auditLog;
     private final CommunityCalendar calendar;
@@ -40,13 +40,13 @@ class RenameBody implements InputCommand<Body, RenameBody.BodyName, Body>, Inlin
     private final Clock clock;
 
     RenameBody(
-            Administration administration,
+            BodyAdminPermission bodyAdminPermission,
             BodyTable table,
             BodyAuditWriter auditLog,
             CommunityCalendar calendar,
             JsonMapper json,
             Clock clock) {
-        this.administration = administration;
+        this.bodyAdminPermission = bodyAdminPermission;
         this.table = table;
         this.auditLog = auditLog;
         this.calendar = calendar;
@@ -56,7 +56,7 @@ class RenameBody implements InputCommand<Body, RenameBody.BodyName, Body>, Inlin
 
     @Override
     public Permission permission(Body body) {
-        return administration.permission();
+        return bodyAdminPermission.permission();
     }
 
     @Override

@@ -29,12 +29,12 @@ class RenameSeat implements InputCommand<SeatContext, RenameSeat.SeatName, Body>
     public record SeatName(
             @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String institution, @Nullable Sector sector) {}
 
-    private final Administration administration;
+    private final BodyAdminPermission bodyAdminPermission;
     private final BodyTable table;
     private final BodyAuditWriter auditLog;
 
-    RenameSeat(Administration administration, BodyTable table, BodyAuditWriter auditLog) {
-        this.administration = administration;
+    RenameSeat(BodyAdminPermission bodyAdminPermission, BodyTable table, BodyAuditWriter auditLog) {
+        this.bodyAdminPermission = bodyAdminPermission;
         this.table = table;
         this.auditLog = auditLog;
     }
@@ -42,7 +42,7 @@ class RenameSeat implements InputCommand<SeatContext, RenameSeat.SeatName, Body>
     /** An adviser's seat belongs to a firm, and has that firm's name. */
     @Override
     public Permission permission(SeatContext context) {
-        return administration
+        return bodyAdminPermission
                 .permission()
                 .and(context.body().active())
                 .unless(context.body().advisory(), () -> new StateConflict("problem.adviser-seat-of-firm"));

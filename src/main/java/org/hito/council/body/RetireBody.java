@@ -21,7 +21,7 @@ import org.hito.platform.StateConflict;
 @Irreversible("confirm.retire-body")
 class RetireBody implements InputCommand<Body, ReasonRequest, Body> {
 
-    private final Administration administration;
+    private final BodyAdminPermission bodyAdminPermission;
     private final Bodies bodies;
     private final BodyTable table;
     private final BodyAuditWriter auditLog;
@@ -32,7 +32,7 @@ class RetireBody implements InputCommand<Body, ReasonRequest, Body> {
     private final CommunityCalendar calendar;
 
     RetireBody(
-            Administration administration,
+            BodyAdminPermission bodyAdminPermission,
             Bodies bodies,
             BodyTable table,
             BodyAuditWriter auditLog,
@@ -41,7 +41,7 @@ class RetireBody implements InputCommand<Body, ReasonRequest, Body> {
             CommunitySettings settings,
             VacateSeat vacate,
             CommunityCalendar calendar) {
-        this.administration = administration;
+        this.bodyAdminPermission = bodyAdminPermission;
         this.bodies = bodies;
         this.table = table;
         this.auditLog = auditLog;
@@ -54,7 +54,7 @@ class RetireBody implements InputCommand<Body, ReasonRequest, Body> {
 
     @Override
     public Permission permission(Body body) {
-        return administration.permission().and(body.active());
+        return bodyAdminPermission.permission().and(body.active());
     }
 
     @Override

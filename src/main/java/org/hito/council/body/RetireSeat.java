@@ -18,19 +18,19 @@ import org.hito.platform.StateConflict;
 @Irreversible("confirm.retire-seat")
 class RetireSeat implements InputCommand<SeatContext, ReasonRequest, Body> {
 
-    private final Administration administration;
+    private final BodyAdminPermission bodyAdminPermission;
     private final BodyTable table;
     private final BodyAuditWriter auditLog;
     private final PendingMatters pending;
     private final VacateSeat vacate;
 
     RetireSeat(
-            Administration administration,
+            BodyAdminPermission bodyAdminPermission,
             BodyTable table,
             BodyAuditWriter auditLog,
             PendingMatters pending,
             VacateSeat vacate) {
-        this.administration = administration;
+        this.bodyAdminPermission = bodyAdminPermission;
         this.table = table;
         this.auditLog = auditLog;
         this.pending = pending;
@@ -39,7 +39,7 @@ class RetireSeat implements InputCommand<SeatContext, ReasonRequest, Body> {
 
     @Override
     public Permission permission(SeatContext context) {
-        return administration.permission().and(context.body().active());
+        return bodyAdminPermission.permission().and(context.body().active());
     }
 
     @Override

@@ -29,7 +29,7 @@ public class SeatAdvisers {
     private final AddBody addBody;
     private final AddSeat addSeat;
     private final GiveSeat giveSeat;
-    private final Seating seating;
+    private final SeatLoader seatLoader;
     private final Bodies bodies;
     private final FirmsOfCluster firms;
     private final Initiatives initiatives;
@@ -39,7 +39,7 @@ public class SeatAdvisers {
             AddBody addBody,
             AddSeat addSeat,
             GiveSeat giveSeat,
-            Seating seating,
+            SeatLoader seatLoader,
             Bodies bodies,
             FirmsOfCluster firms,
             Initiatives initiatives,
@@ -47,7 +47,7 @@ public class SeatAdvisers {
         this.addBody = addBody;
         this.addSeat = addSeat;
         this.giveSeat = giveSeat;
-        this.seating = seating;
+        this.seatLoader = seatLoader;
         this.bodies = bodies;
         this.firms = firms;
         this.initiatives = initiatives;
@@ -66,16 +66,16 @@ public class SeatAdvisers {
         List<Seat> before = bodies.seats(body);
         for (Adviser adviser : advisers) {
             Optional<UUID> firm = known.named(adviser.firm());
-            Optional<Seat> there = before.stream()
+            Optional<Seat> existing = before.stream()
                     .filter(it -> firm.isPresent() && firm.equals(it.firmAmong(known)))
                     .findFirst();
-            if (there.filter(it -> it.holder() != null).isPresent()) {
+            if (existing.filter(it -> it.holder() != null).isPresent()) {
                 throw new StateConflict("problem.firm-has-adviser", adviser.firm());
             }
-            UUID seat = there.map(Seat::id)
+            UUID seat = existing.map(Seat::id)
                     .orElseGet(() -> addSeat.add(body, Position.MEMBER, adviser.firm(), Sector.PRIVATE));
             if (adviser.person() != null) {
-                giveSeat.give(seating.locked(seat), adviser.person(), calendar.today(), adviser.post());
+                giveSeat.give(seatLoader.locked(seat), adviser.person(), calendar.today(), adviser.post());
             }
         }
     }

@@ -17,13 +17,13 @@ class VacantSeats implements SeatsToFill {
 
     private final Bodies bodies;
     private final GiveSeat give;
-    private final Seating seating;
+    private final SeatLoader seatLoader;
     private final Commands commands;
 
-    VacantSeats(Bodies bodies, GiveSeat give, Seating seating, Commands commands) {
+    VacantSeats(Bodies bodies, GiveSeat give, SeatLoader seatLoader, Commands commands) {
         this.bodies = bodies;
         this.give = give;
-        this.seating = seating;
+        this.seatLoader = seatLoader;
         this.commands = commands;
     }
 
@@ -42,7 +42,7 @@ class VacantSeats implements SeatsToFill {
     @Transactional
     public void assign(UUID seat, UUID person) {
         if (vacant().stream().anyMatch(it -> it.id().equals(seat))) {
-            SeatContext context = seating.locked(seat);
+            SeatContext context = seatLoader.locked(seat);
             give.permission(context).require();
             give.give(context, person, context.today(), null);
         }

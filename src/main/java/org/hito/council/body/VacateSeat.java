@@ -22,26 +22,26 @@ public class VacateSeat implements ButtonCommand<SeatContext, Body> {
 
     private final BodyTable table;
     private final BodyAuditWriter auditLog;
-    private final Administration administration;
+    private final BodyAdminPermission bodyAdminPermission;
     private final ApplicationEventPublisher events;
-    private final GiveChair chairs;
+    private final ElectedChairTerms chairs;
 
     VacateSeat(
             BodyTable table,
             BodyAuditWriter auditLog,
-            Administration administration,
+            BodyAdminPermission bodyAdminPermission,
             ApplicationEventPublisher events,
-            GiveChair chairs) {
+            ElectedChairTerms chairs) {
         this.table = table;
         this.auditLog = auditLog;
-        this.administration = administration;
+        this.bodyAdminPermission = bodyAdminPermission;
         this.events = events;
         this.chairs = chairs;
     }
 
     @Override
     public Permission permission(SeatContext context) {
-        return administration.permission();
+        return bodyAdminPermission.permission();
     }
 
     @Override

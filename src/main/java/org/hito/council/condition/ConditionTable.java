@@ -7,7 +7,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.council.body.BodyNames;
+import org.hito.council.body.BodyNameSql;
 import org.hito.platform.NotFound;
 import org.hito.platform.Rows;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +33,7 @@ class ConditionTable {
             LEFT JOIN LATERAL (SELECT c.shown AS text, c.shown_by AS by, c.shown_at AS at, c.evidence AS documents
               WHERE c.shown IS NOT NULL AND c.shown_by IS NOT NULL AND c.shown_at IS NOT NULL) e ON true
             """
-                    .formatted(BodyNames.at("c.set_at"));
+                    .formatted(BodyNameSql.at("c.set_at"));
 
     /** Selects the conditions that still need action; see {@link TrackedCondition#asked}. */
     static final String ASKED = "(c.status IN ('OPEN', 'SHOWN') OR c.status = 'LAPSED' AND i.kind = 'PROJECT')";

@@ -23,9 +23,9 @@ class LapseCleanup {
 
     /** @param condition its state before the change */
     void clear(TrackedCondition condition) {
-        for (String told : List.of(LapseCondition.NEAR, LapseCondition.LAPSED)) {
+        for (String notificationKind : List.of(LapseCondition.NEAR, LapseCondition.LAPSED)) {
             inAppNotifications.withdraw(
-                    told, condition.initiative(), Map.of("text", condition.text(), "title", condition.title()));
+                    notificationKind, condition.initiative(), Map.of("text", condition.text(), "title", condition.title()));
         }
         if (condition.lapsed() != null) {
             events.publishEvent(new LapseResolved(condition.id(), condition.item(), condition.text()));

@@ -11,7 +11,7 @@ import org.hito.command.ReasonAndDateRequest;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.Question;
-import org.hito.council.round.AgendaItems;
+import org.hito.council.round.AgendaVoteTransfers;
 import org.hito.council.round.OpenItem;
 import org.hito.council.round.RoundList;
 import org.hito.platform.Permission;
@@ -41,7 +41,7 @@ public class ProposeConditionMotion implements InputCommand<ConditionContext, Re
     private final ConditionMotions motions;
     private final ConditionAuditWriter auditLog;
     private final OpenItem openItem;
-    private final AgendaItems items;
+    private final AgendaVoteTransfers items;
     private final RoundList rounds;
     private final ConditionDates dates;
     private final DateFormatter dateFormatter;
@@ -51,7 +51,7 @@ public class ProposeConditionMotion implements InputCommand<ConditionContext, Re
             ConditionMotions motions,
             ConditionAuditWriter auditLog,
             OpenItem openItem,
-            AgendaItems items,
+            AgendaVoteTransfers items,
             RoundList rounds,
             ConditionDates dates,
             DateFormatter dateFormatter,

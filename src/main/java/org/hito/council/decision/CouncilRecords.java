@@ -525,20 +525,20 @@ class CouncilRecords implements RecordDeclaration {
      * Compares matters. A matter is shown by each of its rounds, whose first entry repeats the title, or by its body while
      * it has no round yet.
      */
-    private static Comparison items(List<String> fields, Rows asked) {
+    private static Comparison items(List<String> fields, Rows itemRows) {
         return new Comparison(
                         "question",
                         Set.of(SUBMITTED),
                         List.of("item"),
                         Stream.concat(fields.stream(), ASKED.stream()).toList(),
                         COPY,
-                        asked)
+                        itemRows)
                 .since(PAPERS)
                 .since(ASKED.toArray(String[]::new));
     }
 
-    private static Comparison ballots(Set<String> events, List<String> said, Match match, Rows rows) {
-        List<String> fields = Stream.concat(said.stream(), GIVEN.stream()).toList();
+    private static Comparison ballots(Set<String> events, List<String> ballotFields, Match match, Rows rows) {
+        List<String> fields = Stream.concat(ballotFields.stream(), GIVEN.stream()).toList();
         return new Comparison(BALLOT, events, SEAT_OF_ROUND, fields, match, rows).since(GIVEN.toArray(String[]::new));
     }
 
@@ -571,8 +571,8 @@ class CouncilRecords implements RecordDeclaration {
     private static final class InSessionDeadline implements Reading {
 
         @Override
-        public @Nullable Object of(String event, @Nullable Object told) {
-            return told == null ? UNTOLD : told;
+        public @Nullable Object of(String event, @Nullable Object logged) {
+            return logged == null ? UNTOLD : logged;
         }
 
         @Override
@@ -582,9 +582,9 @@ class CouncilRecords implements RecordDeclaration {
     }
 
     private static void withdrawn(Map<String, @Nullable Object> ballot) {
-        Map<String, @Nullable Object> said = new LinkedHashMap<>();
-        SAID.forEach(it -> said.put(it, ballot.get(it)));
-        ballot.put("withdrawn", ballot.get("withdrawn_at") == null ? null : said);
+        Map<String, @Nullable Object> ballotFields = new LinkedHashMap<>();
+        SAID.forEach(it -> ballotFields.put(it, ballot.get(it)));
+        ballot.put("withdrawn", ballot.get("withdrawn_at") == null ? null : ballotFields);
     }
 
     /** Reduces the tally to the fields other than the counts, which say how the count was interpreted. */

@@ -1,4 +1,4 @@
 package org.hito.council.decision;
 
 /** The subject of commands on a decision: the decision, and the current user's relation to it. */
-public record DecisionContext(Decision decision, Reviewer reviewer) {}
+public record DecisionContext(Decision decision, DecisionReviewerRoles reviewer) {}

@@ -197,8 +197,8 @@ public class DecisionRegister {
 
     /** Records in the audit log that the current user exported the decisions matching this filter. */
     @Transactional(propagation = Propagation.REQUIRES_NEW)
-    public void recordExport(String format, Map<String, String> asked) {
-        auditLog.exported(format, asked);
+    public void recordExport(String format, Map<String, String> filters) {
+        auditLog.exported(format, filters);
     }
 
     private JdbcClient.StatementSpec ofReader(String rest) {

@@ -1,6 +1,6 @@
 package org.hito.council.decision;
 
-import org.hito.council.body.BodyNames;
+import org.hito.council.body.BodyNameSql;
 import org.hito.council.item.ItemVisibilitySql;
 import org.hito.platform.Rows;
 
@@ -14,7 +14,7 @@ final class DecisionRows {
             SELECT r.id, r.number, r.outcome, r.closed_at AS decided_at, r.ended_by, r.in_session, r.second_call,
               i.id AS item, i.kind, i.title, i.phase, i.submission, i.body,
               """
-                    + BodyNames.at("r.closed_at")
+                    + BodyNameSql.at("r.closed_at")
                     + " AS body_name, "
                     + """
               n.id AS initiative_id, n.reference AS initiative_reference, n.name AS initiative_name,

@@ -72,9 +72,9 @@ public class ReviewDecision
     }
 
     /** Loads the current user's roles for these decisions. */
-    public Reviewer reviewer(Collection<Decision> decisions) {
+    public DecisionReviewerRoles reviewer(Collection<Decision> decisions) {
         UUID person = currentUser.person();
-        return new Reviewer(
+        return new DecisionReviewerRoles(
                 bodies.chairedBy(person),
                 team
                         .membershipsOf(

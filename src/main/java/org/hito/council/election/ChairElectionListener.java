@@ -1,6 +1,6 @@
 package org.hito.council.election;
 
-import org.hito.council.body.GiveChair;
+import org.hito.council.body.ElectedChairTerms;
 import org.hito.council.round.ChairCandidates;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundClosed;
@@ -18,14 +18,14 @@ import org.springframework.stereotype.Component;
 class ChairElectionListener {
 
     private final RoundList rounds;
-    private final GiveChair giveChair;
+    private final ElectedChairTerms electedChairTerms;
     private final CommunityCalendar calendar;
     private final ChairCandidates candidates;
 
     ChairElectionListener(
-            RoundList rounds, GiveChair giveChair, CommunityCalendar calendar, ChairCandidates candidates) {
+            RoundList rounds, ElectedChairTerms electedChairTerms, CommunityCalendar calendar, ChairCandidates candidates) {
         this.rounds = rounds;
-        this.giveChair = giveChair;
+        this.electedChairTerms = electedChairTerms;
         this.calendar = calendar;
         this.candidates = candidates;
     }
@@ -37,7 +37,7 @@ class ChairElectionListener {
         if (count != null) {
             count.chair(calendar.today()).ifPresent(it -> candidates
                     .seatOf(round.item(), it.candidate())
-                    .ifPresent(seat -> giveChair.execute(seat, it.from(), round.id())));
+                    .ifPresent(seat -> electedChairTerms.execute(seat, it.from(), round.id())));
         }
     }
 }

@@ -84,46 +84,46 @@ public class ItemSearchPrefilter {
     }
 
     private Candidates in(SearchColumns searchColumns, String typed) {
-        List<String> words = SearchPatterns.mostSelective(typed);
-        if (words.isEmpty()) {
+        List<String> terms = SearchPatterns.mostSelective(typed);
+        if (terms.isEmpty()) {
             return Candidates.ALL;
         }
-        boolean indexed = SearchPatterns.isIndexed(words.get(0));
-        Optional<List<UUID>> few = indexed ? few(of(searchColumns.gathered, words, 0), words) : Optional.empty();
-        if (few.isEmpty() && (!indexed || words.size() > 1)) {
-            few = few(withAll(searchColumns, words), words);
+        boolean indexed = SearchPatterns.isIndexed(terms.get(0));
+        Optional<List<UUID>> few = indexed ? few(of(searchColumns.gathered, terms, 0), terms) : Optional.empty();
+        if (few.isEmpty() && (!indexed || terms.size() > 1)) {
+            few = few(withAll(searchColumns, terms), terms);
         }
         return few.isEmpty() && indexed
-                ? new Candidates(few, "(" + of(searchColumns.having, words, 0) + ")", words)
-                : new Candidates(few, "true", words);
+                ? new Candidates(few, "(" + of(searchColumns.having, terms, 0) + ")", terms)
+                : new Candidates(few, "true", terms);
     }
 
-    private static String withAll(SearchColumns searchColumns, List<String> words) {
-        return IntStream.range(0, words.size())
-                .mapToObj(n -> of(searchColumns.having, words, n))
+    private static String withAll(SearchColumns searchColumns, List<String> terms) {
+        return IntStream.range(0, terms.size())
+                .mapToObj(n -> of(searchColumns.having, terms, n))
                 .collect(Collectors.joining(") AND (", "SELECT i.id FROM council_item i WHERE (", ")"));
     }
 
-    private static String of(String sql, List<String> words, int n) {
+    private static String of(String sql, List<String> terms, int n) {
         return sql.formatted(
                 n,
-                SearchPatterns.columnFor("n.search_text", words.get(n)),
-                SearchPatterns.columnFor(SearchPatterns.plainSql("text"), words.get(n)));
+                SearchPatterns.columnFor("n.search_text", terms.get(n)),
+                SearchPatterns.columnFor(SearchPatterns.plainSql("text"), terms.get(n)));
     }
 
     /** A matter counts once per column that has the term, so that the query can stop early. */
-    private Optional<List<UUID>> few(String query, List<String> words) {
-        return Optional.of(named(jdbc.sql(query + " LIMIT " + (FEW + 1)), words)
+    private Optional<List<UUID>> few(String query, List<String> terms) {
+        return Optional.of(named(jdbc.sql(query + " LIMIT " + (FEW + 1)), terms)
                         .query(UUID.class)
                         .list())
                 .filter(it -> it.size() <= FEW)
                 .map(it -> it.stream().distinct().toList());
     }
 
-    private static StatementSpec named(StatementSpec statement, List<String> words) {
+    private static StatementSpec named(StatementSpec statement, List<String> terms) {
         StatementSpec named = statement;
-        for (int n = 0; n < words.size(); n++) {
-            named = named.param("word" + n, words.get(n));
+        for (int n = 0; n < terms.size(); n++) {
+            named = named.param("word" + n, terms.get(n));
         }
         return named;
     }

@@ -23,7 +23,7 @@ public class ItemTitles {
     private final List<TitleTemplates> composed;
 
     /** A cache; the templates do not change at runtime. */
-    private final Map<Locale, Templates> words = new ConcurrentHashMap<>();
+    private final Map<Locale, Templates> templatesByLocale = new ConcurrentHashMap<>();
 
     /** All modules' title and line templates in one language. */
     private record Templates(
@@ -56,10 +56,10 @@ public class ItemTitles {
         }
         Locale language = LocaleContextHolder.getLocale();
         for (Locale kept : KEPT) {
-            String said = TextTemplate.translate(
+            String translated = TextTemplate.translate(
                     line, templates(kept).lines(), () -> templates(language).lines());
-            if (said != null) {
-                return said;
+            if (translated != null) {
+                return translated;
             }
         }
         return say(line, language);
@@ -68,10 +68,10 @@ public class ItemTitles {
     /** Translates a title into the given language; minutes are written in both languages regardless of the user. */
     public String say(String title, Locale language) {
         for (Locale kept : KEPT) {
-            String said = TextTemplate.translate(
+            String translated = TextTemplate.translate(
                     title, templates(kept).frames(), () -> templates(language).frames());
-            if (said != null) {
-                return said;
+            if (translated != null) {
+                return translated;
             }
             for (List<String> beginnings :
                     List.of(templates(kept).beginnings(), templates(kept).earlierBeginnings())) {
@@ -124,7 +124,7 @@ public class ItemTitles {
     }
 
     private Templates templates(Locale language) {
-        return words.computeIfAbsent(
+        return templatesByLocale.computeIfAbsent(
                 language,
                 it -> new Templates(
                         composed.stream()

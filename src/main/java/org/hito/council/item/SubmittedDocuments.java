@@ -17,22 +17,22 @@ public final class SubmittedDocuments {
     private SubmittedDocuments() {}
 
     /** Returns the documents in the format of the audit entry. */
-    public static List<Map<String, String>> of(List<ItemDocument> papers) {
-        return papers.stream()
+    public static List<Map<String, String>> of(List<ItemDocument> documents) {
+        return documents.stream()
                 .filter(it -> !it.href().startsWith(OF_SESSION))
                 .map(it -> Map.of("name", it.name(), "path", it.href(), "sha256", it.sha256()))
                 .toList();
     }
 
     /** Does the same for the JSON stored in the table, which may be corrupt. */
-    public static @Nullable Object fromStored(@Nullable Object papers) {
-        return papers instanceof List<?> all
+    public static @Nullable Object fromStored(@Nullable Object documents) {
+        return documents instanceof List<?> all
                 ? all.stream()
                         .filter(it -> !(it instanceof Map<?, ?> paper
                                 && String.valueOf(paper.get("href")).startsWith(OF_SESSION)))
                         .map(SubmittedDocuments::toAuditFormat)
                         .toList()
-                : papers;
+                : documents;
     }
 
     private static Object toAuditFormat(@Nullable Object kept) {

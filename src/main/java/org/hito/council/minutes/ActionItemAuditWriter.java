@@ -28,10 +28,10 @@ class ActionItemAuditWriter {
         auditLog.record(of(task, "council.task-dropped").with(SETTLED, at.toString()));
     }
 
-    void reported(ActionItem task, AgreedStatus status, String told, Instant at) {
+    void reported(ActionItem task, AgreedStatus status, String report, Instant at) {
         auditLog.record(of(task, "council.task-reported")
                 .with("agreedStatus", status.name())
-                .with("told", told)
+                .with("told", report)
                 .with(SETTLED, at.toString()));
     }
 

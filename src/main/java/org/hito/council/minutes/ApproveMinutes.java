@@ -44,7 +44,7 @@ public class ApproveMinutes implements ButtonCommand<MinutesContext, None> {
     private final ApplicationEventPublisher events;
     private final CurrentUser currentUser;
     private final Clock clock;
-    private final MinutesDraftService desk;
+    private final MinutesDraftService draftService;
     private final SessionLookup rooms;
 
     ApproveMinutes(
@@ -55,7 +55,7 @@ public class ApproveMinutes implements ButtonCommand<MinutesContext, None> {
             ApplicationEventPublisher events,
             CurrentUser currentUser,
             Clock clock,
-            MinutesDraftService desk,
+            MinutesDraftService draftService,
             SessionLookup rooms) {
         this.table = table;
         this.session = session;
@@ -64,7 +64,7 @@ public class ApproveMinutes implements ButtonCommand<MinutesContext, None> {
         this.events = events;
         this.currentUser = currentUser;
         this.clock = clock;
-        this.desk = desk;
+        this.draftService = draftService;
         this.rooms = rooms;
     }
 
@@ -75,7 +75,7 @@ public class ApproveMinutes implements ButtonCommand<MinutesContext, None> {
                 .unless(!context.standing().is(SignsAs.CHAIR), () -> new NotAllowed("problem.minutes-only.CHAIR"))
                 .and(context.statusIs(MinutesStatus.DRAFT));
         // The start page checks every draft, so the remaining queries run only for the chair.
-        return ready.isGranted() ? ready.and(session.alone(minutes)).and(desk.commentsSettled(minutes, false)) : ready;
+        return ready.isGranted() ? ready.and(session.alone(minutes)).and(draftService.commentsSettled(minutes, false)) : ready;
     }
 
     @Override

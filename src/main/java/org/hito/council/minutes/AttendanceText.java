@@ -24,12 +24,12 @@ final class AttendanceText {
 
     private final MinutesSources sources;
     private final Session session;
-    private final MinutesFormatter words;
+    private final MinutesFormatter formatter;
 
-    AttendanceText(MinutesSources sources, MinutesFormatter words) {
+    AttendanceText(MinutesSources sources, MinutesFormatter formatter) {
         this.sources = sources;
         this.session = sources.session();
-        this.words = words;
+        this.formatter = formatter;
     }
 
     List<Part> write() {
@@ -37,11 +37,11 @@ final class AttendanceText {
                 session.seats().stream().flatMap(this::attendees).toList();
         Part present = new Part(
                 2,
-                words.message("attendance"),
+                formatter.message("attendance"),
                 Stream.concat(fact("chair", officers(Office.CHAIR)), fact("secretary", officers(Office.SECRETARY)))
                         .toList(),
                 List.of(),
-                rows.isEmpty() ? null : words.table(rows, "person", "seat", "attends"));
+                rows.isEmpty() ? null : formatter.table(rows, "person", "seat", "attends"));
         List<Fact> others = Stream.of(
                         fact("excused", absentees(true)),
                         fact("absent", absentees(false)),
@@ -51,12 +51,12 @@ final class AttendanceText {
                 .toList();
         return others.isEmpty()
                 ? List.of(present)
-                : List.of(present, new Part(3, words.message("attendance.others"), others, List.of(), null));
+                : List.of(present, new Part(3, formatter.message("attendance.others"), others, List.of(), null));
     }
 
     private Stream<Fact> fact(String label, Stream<String> values) {
         String joined = values.collect(Collectors.joining("; "));
-        return joined.isEmpty() ? Stream.empty() : Stream.of(words.fact(label, joined));
+        return joined.isEmpty() ? Stream.empty() : Stream.of(formatter.fact(label, joined));
     }
 
     private Stream<String> officers(Office office) {
@@ -64,17 +64,17 @@ final class AttendanceText {
         if (!terms.isEmpty()) {
             return terms.stream()
                     .map(it -> during(
-                            it.acting() ? words.message("acting", words.name(it.person())) : words.name(it.person()),
+                            it.acting() ? formatter.message("acting", formatter.name(it.person())) : formatter.name(it.person()),
                             it.from(),
                             it.until()));
         }
         // Sessions that began in an earlier release have no terms.
         return office == Office.SECRETARY
-                ? Stream.of(words.name(session.secretary()))
+                ? Stream.of(formatter.name(session.secretary()))
                 : session.seats().stream()
                         .filter(it -> it.position() == Position.CHAIR)
                         .flatMap(it -> it.attendancePeriods().stream())
-                        .map(it -> words.name(it.person()))
+                        .map(it -> formatter.name(it.person()))
                         .distinct();
     }
 
@@ -86,27 +86,27 @@ final class AttendanceText {
                         it.person(),
                         during(mode(seat, it), it.from(), it.until()),
                         (first, next) -> first + ". " + next));
-        return stays.entrySet().stream().map(it -> List.of(words.name(it.getKey()), seat.institution(), it.getValue()));
+        return stays.entrySet().stream().map(it -> List.of(formatter.name(it.getKey()), seat.institution(), it.getValue()));
     }
 
     private String mode(SessionSeat seat, AttendancePeriod attendancePeriod) {
         return attendancePeriod.mode() == AttendanceMode.SUBSTITUTE
-                ? words.message(
+                ? formatter.message(
                         attendancePeriod.remote() ? "attended.for.remote" : "attended.for",
-                        words.name(
+                        formatter.name(
                                 attendancePeriod.represents() == null ? seat.holder() : attendancePeriod.represents()))
-                : words.message("attended." + attendancePeriod.mode());
+                : formatter.message("attended." + attendancePeriod.mode());
     }
 
     /** Adds the times, unless they cover the whole session. */
     private String during(String text, Instant from, @Nullable Instant until) {
         boolean late = from.isAfter(Objects.requireNonNull(session.started()));
         if (until == null) {
-            return late ? words.message("during.from", text, words.hour(from)) : text;
+            return late ? formatter.message("during.from", text, formatter.hour(from)) : text;
         }
         return late
-                ? words.message("during.between", text, words.hour(from), words.hour(until))
-                : words.message("during.until", text, words.hour(until));
+                ? formatter.message("during.between", text, formatter.hour(from), formatter.hour(until))
+                : formatter.message("during.until", text, formatter.hour(until));
     }
 
     /** A holder who was represented is listed only for an apology. */
@@ -117,7 +117,7 @@ final class AttendanceText {
                         ? seat.attendancePeriods().stream()
                                 .noneMatch(it -> it.person().equals(seat.holder()))
                         : seat.attendancePeriods().isEmpty())
-                .map(seat -> words.message("seat", words.name(seat.holder()), seat.institution()));
+                .map(seat -> formatter.message("seat", formatter.name(seat.holder()), seat.institution()));
     }
 
     private Stream<String> vacancies() {
@@ -129,6 +129,6 @@ final class AttendanceText {
     private Stream<String> guests() {
         return session.agenda().stream().flatMap(point -> sources.guests().stream()
                 .filter(it -> it.item().equals(point.item()))
-                .map(it -> words.message("guest", MinutesFormatter.line(it.name()), point.number())));
+                .map(it -> formatter.message("guest", MinutesFormatter.line(it.name()), point.number())));
     }
 }

@@ -14,22 +14,22 @@ class CloseMinutes {
 
     private final MinutesTable table;
     private final MinutesAuditWriter auditLog;
-    private final MinutesPdf paper;
+    private final MinutesPdf minutesPdf;
     private final ApplicationEventPublisher events;
 
-    CloseMinutes(MinutesTable table, MinutesAuditWriter auditLog, MinutesPdf paper, ApplicationEventPublisher events) {
+    CloseMinutes(MinutesTable table, MinutesAuditWriter auditLog, MinutesPdf minutesPdf, ApplicationEventPublisher events) {
         this.table = table;
         this.auditLog = auditLog;
-        this.paper = paper;
+        this.minutesPdf = minutesPdf;
         this.events = events;
     }
 
     @Transactional(propagation = Propagation.MANDATORY)
     public void execute(UUID id) {
         Minutes minutes = table.find(id).orElseThrow();
-        String checkpoint = paper.checkpoint(minutes);
-        byte[] spanish = paper.print(minutes, checkpoint, "es");
-        byte[] english = paper.print(minutes, checkpoint, "en");
+        String checkpoint = minutesPdf.checkpoint(minutes);
+        byte[] spanish = minutesPdf.print(minutes, checkpoint, "es");
+        byte[] english = minutesPdf.print(minutes, checkpoint, "en");
         table.close(id, checkpoint, Map.of("es", spanish, "en", english));
         auditLog.closed(minutes, checkpoint, Sha256.hex(spanish), Sha256.hex(english));
         events.publishEvent(new MinutesSigned(id, minutes.body()));

@@ -23,19 +23,19 @@ public class CommentOnDraft implements InputCommand<MinutesContext, DraftComment
 
     private static final int MAX_TEXT = 4_000;
 
-    private final MinutesDraftService desk;
+    private final MinutesDraftService draftService;
     private final CommentTable table;
     private final DraftReaders readers;
     private final DraftAuditWriter auditLog;
     private final Clock clock;
 
     CommentOnDraft(
-            MinutesDraftService desk,
+            MinutesDraftService draftService,
             CommentTable table,
             DraftReaders readers,
             DraftAuditWriter auditLog,
             Clock clock) {
-        this.desk = desk;
+        this.draftService = draftService;
         this.table = table;
         this.readers = readers;
         this.auditLog = auditLog;
@@ -52,7 +52,7 @@ public class CommentOnDraft implements InputCommand<MinutesContext, DraftComment
     public Permission precondition(MinutesContext context) {
         Minutes minutes = context.minutes();
         Permission open = context.statusIs(MinutesStatus.DRAFT)
-                .unless(!desk.acceptsComments(minutes), () -> new StateConflict("problem.minutes-not-in-comments"));
+                .unless(!draftService.acceptsComments(minutes), () -> new StateConflict("problem.minutes-not-in-comments"));
         return open.unless(
                 open.isGranted()
                         && !readers.of(minutes).contains(context.standing().person()),
@@ -63,7 +63,7 @@ public class CommentOnDraft implements InputCommand<MinutesContext, DraftComment
     public DraftId execute(MinutesContext context, DraftCommentRequest input, InputCheck check) {
         String text = check.text("text", input.text(), MAX_TEXT);
         check.validate();
-        DraftPoint point = desk.point(context);
+        DraftPoint point = draftService.point(context);
         table.add(new DraftComment(point.id(), context.standing().person(), text, clock.instant()));
         auditLog.commented(context.minutes(), point.number(), text);
         return new DraftId(point.minutes());

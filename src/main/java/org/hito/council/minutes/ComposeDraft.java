@@ -37,12 +37,12 @@ class ComposeDraft {
     }
 
     /** @param points in their order in the minutes */
-    CanonicalText.Bilingual compose(CanonicalText.Bilingual record, List<DraftPoint> points, List<ActionItem> tasks) {
+    CanonicalMinutesText.Bilingual compose(CanonicalMinutesText.Bilingual record, List<DraftPoint> points, List<ActionItem> tasks) {
         Map<UUID, String> names = names(tasks);
         Set<DraftPoint> renamed = points.stream()
                 .filter(it -> !it.beside() && it.isRenamed(title(record, it.number())))
                 .collect(Collectors.toSet());
-        return new CanonicalText.Bilingual(
+        return new CanonicalMinutesText.Bilingual(
                 compose(record.es(), points, renamed, tasks, new MinutesFormatter(texts, OF_RECORD, calendar, names)),
                 compose(
                         record.en(),
@@ -53,14 +53,14 @@ class ComposeDraft {
     }
 
     /** Returns the generated title of an agenda item. */
-    String title(CanonicalText.Bilingual record, int number) {
-        DraftLabels words = new DraftLabels(texts, OF_RECORD);
+    String title(CanonicalMinutesText.Bilingual record, int number) {
+        DraftLabels draftLabels = new DraftLabels(texts, OF_RECORD);
         return number == DraftPoint.BESIDE
-                ? words.message("beside")
+                ? draftLabels.message("beside")
                 : of(record.es(), number)
                         .get(0)
                         .heading()
-                        .substring(words.heading(number, "").length());
+                        .substring(draftLabels.heading(number, "").length());
     }
 
     String otherBusinessTitle(String title, Locale language) {
@@ -91,7 +91,7 @@ class ComposeDraft {
             Set<DraftPoint> renamed,
             List<ActionItem> tasks,
             MinutesFormatter minutesFormatter) {
-        DraftLabels words = new DraftLabels(texts, minutesFormatter.locale());
+        DraftLabels draftLabels = new DraftLabels(texts, minutesFormatter.locale());
         List<Part> parts = record.parts();
         int from = IntStream.range(0, parts.size())
                 .filter(i -> parts.get(i).point() != null || parts.get(i).section() == MinutesText.Section.FOLLOW_UP)
@@ -99,7 +99,7 @@ class ComposeDraft {
                 .orElse(parts.size() - 1);
         List<Part> written = new ArrayList<>(parts.subList(0, from));
         points.forEach(
-                point -> written.addAll(withEdits(of(record, point.number()), point, renamed.contains(point), words)));
+                point -> written.addAll(withEdits(of(record, point.number()), point, renamed.contains(point), draftLabels)));
 
         FollowUpSection.withTasks(record, tasks, minutesFormatter).ifPresent(written::add);
         parts.subList(from, parts.size()).stream()
@@ -108,7 +108,7 @@ class ComposeDraft {
         return new MinutesText(record.title(), record.body(), written, record.annex());
     }
 
-    private static List<Part> withEdits(List<Part> record, DraftPoint point, boolean renamed, DraftLabels words) {
+    private static List<Part> withEdits(List<Part> record, DraftPoint point, boolean renamed, DraftLabels draftLabels) {
         DraftPoint.Wording wording = point.wording();
         if (wording == null) {
             return record;
@@ -116,7 +116,7 @@ class ComposeDraft {
         List<Part> recommendations = new ArrayList<>();
         if (!wording.recommendations().isEmpty()) {
             List<String> lines = wording.recommendations().lines().toList();
-            recommendations.add(new Part(3, words.message("recommendations"), List.of(), lines, null, point.number()));
+            recommendations.add(new Part(3, draftLabels.message("recommendations"), List.of(), lines, null, point.number()));
         }
 
         List<String> discussed = wording.discussed()
@@ -130,7 +130,7 @@ class ComposeDraft {
                     : Stream.concat(
                                     Stream.of(new Part(
                                             2,
-                                            words.otherBusinessTitle(wording.title()),
+                                            draftLabels.otherBusinessTitle(wording.title()),
                                             List.of(),
                                             discussed,
                                             null,
@@ -140,11 +140,11 @@ class ComposeDraft {
         }
         List<Part> parts = new ArrayList<>(record);
         if (renamed) {
-            parts.set(0, record.get(0).called(words.heading(point.number(), wording.title())));
+            parts.set(0, record.get(0).called(draftLabels.heading(point.number(), wording.title())));
         }
         if (!discussed.isEmpty()) {
             // After the question and before its outcome.
-            parts.add(1, new Part(3, words.message("discussed"), List.of(), discussed, null, point.number()));
+            parts.add(1, new Part(3, draftLabels.message("discussed"), List.of(), discussed, null, point.number()));
         }
         parts.addAll(recommendations);
         return parts;

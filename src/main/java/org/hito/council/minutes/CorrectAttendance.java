@@ -36,19 +36,19 @@ public class CorrectAttendance
 
     private final AttendanceCorrections corrections;
     private final DraftMinutes drafts;
-    private final MinutesDraftService desk;
+    private final MinutesDraftService draftService;
     private final SessionReader sessions;
     private final Attendees attendees;
 
     CorrectAttendance(
             AttendanceCorrections corrections,
             DraftMinutes drafts,
-            MinutesDraftService desk,
+            MinutesDraftService draftService,
             SessionReader sessions,
             Attendees attendees) {
         this.corrections = corrections;
         this.drafts = drafts;
-        this.desk = desk;
+        this.draftService = draftService;
         this.sessions = sessions;
         this.attendees = attendees;
     }
@@ -71,7 +71,7 @@ public class CorrectAttendance
 
     @Override
     public Permission precondition(MinutesContext context) {
-        return desk.editable(context)
+        return draftService.editable(context)
                 .unless(
                         context.minutes().session() == null,
                         () -> new StateConflict("problem.minutes-without-session"));
@@ -101,7 +101,7 @@ public class CorrectAttendance
                         replacement,
                         grounds));
         drafts.updateSigners(minutes, session);
-        desk.redraft(minutes, drafts.rewrite(session, minutes.number()));
+        draftService.redraft(minutes, drafts.rewrite(session, minutes.number()));
         return new DraftId(minutes.id());
     }
 }

@@ -30,12 +30,12 @@ class CorrectFormalities
 
     private final SessionFormalities formalities;
     private final DraftMinutes drafts;
-    private final MinutesDraftService desk;
+    private final MinutesDraftService draftService;
 
-    CorrectFormalities(SessionFormalities formalities, DraftMinutes drafts, MinutesDraftService desk) {
+    CorrectFormalities(SessionFormalities formalities, DraftMinutes drafts, MinutesDraftService draftService) {
         this.formalities = formalities;
         this.drafts = drafts;
-        this.desk = desk;
+        this.draftService = draftService;
     }
 
     @Override
@@ -60,7 +60,7 @@ class CorrectFormalities
 
     @Override
     public Permission precondition(MinutesContext context) {
-        return desk.editable(context)
+        return draftService.editable(context)
                 .unless(context.minutes().session() == null, () -> new StateConflict("problem.minutes-without-agenda"));
     }
 
@@ -71,7 +71,7 @@ class CorrectFormalities
         Minutes minutes = context.minutes();
         UUID session = Objects.requireNonNull(minutes.session());
         if (formalities.correct(session, type, input.agendaApproved())) {
-            desk.redraft(minutes, drafts.rewrite(session, minutes.number()));
+            draftService.redraft(minutes, drafts.rewrite(session, minutes.number()));
         }
         return new DraftId(minutes.id());
     }

@@ -41,7 +41,7 @@ class CorrectMinutes implements InputCommand<MinutesContext, MinutesCorrectionRe
     private static final int MAX_TEXT = 20_000;
 
     private final MinutesTable table;
-    private final CanonicalText canonical;
+    private final CanonicalMinutesText canonical;
     private final MinutesAuditWriter auditLog;
     private final MessageSource texts;
     private final CommunityCalendar calendar;
@@ -50,7 +50,7 @@ class CorrectMinutes implements InputCommand<MinutesContext, MinutesCorrectionRe
 
     CorrectMinutes(
             MinutesTable table,
-            CanonicalText canonical,
+            CanonicalMinutesText canonical,
             MinutesAuditWriter auditLog,
             MessageSource texts,
             CommunityCalendar calendar,
@@ -83,13 +83,13 @@ class CorrectMinutes implements InputCommand<MinutesContext, MinutesCorrectionRe
 
     @Override
     public MinutesId execute(MinutesContext context, MinutesCorrectionRequest input, InputCheck check) {
-        String words = check.text("text", input.text(), MAX_TEXT);
+        String correctionText = check.text("text", input.text(), MAX_TEXT);
         check.validate();
         Minutes corrected = context.minutes();
         Instant now = clock.instant();
         int number = table.nextNumber(corrected.body());
-        MinutesText spanish = write(corrected, number, words, now, DraftMinutes.SPANISH);
-        MinutesText english = write(corrected, number, words, now, Locale.ENGLISH);
+        MinutesText spanish = write(corrected, number, correctionText, now, DraftMinutes.SPANISH);
+        MinutesText english = write(corrected, number, correctionText, now, Locale.ENGLISH);
         Minutes.Link link = new Minutes.Link(corrected.id(), corrected.number());
         Minutes additional = new Minutes(
                 UUID.randomUUID(),
@@ -111,7 +111,7 @@ class CorrectMinutes implements InputCommand<MinutesContext, MinutesCorrectionRe
                 List.of(),
                 null);
         table.add(additional);
-        auditLog.corrected(additional, link, words, canonical.digest(english));
+        auditLog.corrected(additional, link, correctionText, canonical.digest(english));
         events.publishEvent(new MinutesDrafted(additional.id(), additional.body()));
         return new MinutesId(additional.id());
     }
@@ -126,7 +126,7 @@ class CorrectMinutes implements InputCommand<MinutesContext, MinutesCorrectionRe
         return "/api/minutes/" + created.id();
     }
 
-    private MinutesText write(Minutes corrected, int number, String words, Instant now, Locale language) {
+    private MinutesText write(Minutes corrected, int number, String correctionText, Instant now, Locale language) {
         MinutesFormatter minutesFormatter = new MinutesFormatter(texts, language, calendar, Map.of());
         String own = SessionMinutes.number(number);
         String other = SessionMinutes.number(corrected.number());
@@ -147,7 +147,7 @@ class CorrectMinutes implements InputCommand<MinutesContext, MinutesCorrectionRe
                 2,
                 minutesFormatter.message("correction"),
                 List.of(),
-                words.lines().map(String::strip).filter(it -> !it.isEmpty()).toList(),
+                correctionText.lines().map(String::strip).filter(it -> !it.isEmpty()).toList(),
                 null));
         return new MinutesText(
                 minutesFormatter.message("title.additional", own),

@@ -378,12 +378,12 @@ class CouncilSessionRecords implements RecordDeclaration {
     }
 
     private static Object normaliseSeat(Map<?, ?> seat) {
-        Map<String, @Nullable Object> told = new LinkedHashMap<>();
-        seat.forEach((name, value) -> told.put(String.valueOf(name), value));
+        Map<String, @Nullable Object> seatValues = new LinkedHashMap<>();
+        seat.forEach((name, value) -> seatValues.put(String.valueOf(name), value));
         for (String moment : List.of("arrived", "left")) {
-            AuditedRows.moment(moment).accept(told);
+            AuditedRows.moment(moment).accept(seatValues);
         }
-        return told;
+        return seatValues;
     }
 
     private static List<Object> inOrder(List<?> roll, List<String> parts) {

@@ -24,12 +24,12 @@ final class DecisionText {
 
     private final Round round;
     private final Tally tally;
-    private final MinutesFormatter words;
+    private final MinutesFormatter formatter;
 
-    DecisionText(Round round, MinutesFormatter words) {
+    DecisionText(Round round, MinutesFormatter formatter) {
         this.round = round;
         this.tally = round.tally();
-        this.words = words;
+        this.formatter = formatter;
     }
 
     String write() {
@@ -41,11 +41,11 @@ final class DecisionText {
             sentences.add(reason("council.choice.withdrawn", choice.choice().names(choice.withdrawn())));
         }
         if (round.secret()) {
-            sentences.add(words.message(
+            sentences.add(formatter.message(
                     PointVotes.remainsSealed(round) && tally.cast() > 0 ? "ballot.destroyed" : "ballot.secret"));
         }
         if (tally.seats() > 0) {
-            sentences.add(words.count(
+            sentences.add(formatter.count(
                     round.call().inSession() ? "rule.session" : "rule.written",
                     tally.seats(),
                     PresenceQuorum.of(round),
@@ -55,16 +55,16 @@ final class DecisionText {
         if (outcome != null
                 && round.call().inSession()
                 && round.roll().stream().anyMatch(it -> it.voted() && !it.attending())) {
-            sentences.add(words.message("rule.left"));
+            sentences.add(formatter.message("rule.left"));
         }
         if (round.end().by() == EndedBy.SETTLED && tally.uncast() > 0 && !round.secret()) {
-            sentences.add(words.message("closed-early"));
+            sentences.add(formatter.message("closed-early"));
         }
         if (round.end().by() == EndedBy.CHAIR) {
-            sentences.add(words.message("closed-by-chair"));
+            sentences.add(formatter.message("closed-by-chair"));
         }
         if (round.end().grounds() != null) {
-            sentences.add(words.message(
+            sentences.add(formatter.message(
                     "grounds", MinutesFormatter.sentence(round.end().grounds())));
         }
         Phase phase = round.item().phase();
@@ -72,7 +72,7 @@ final class DecisionText {
                 && phase != null
                 && outcome != null
                 && outcome != Outcome.REJECTED) {
-            sentences.add(words.message(
+            sentences.add(formatter.message(
                     outcome == Outcome.RETURNED ? "milestone.returned" : "milestone.reached", phase.number()));
         }
         return String.join(" ", sentences);
@@ -80,24 +80,24 @@ final class DecisionText {
 
     private List<String> undecided() {
         if (tally.seats() == 0) {
-            return List.of(words.message("undecided.nobody"));
+            return List.of(formatter.message("undecided.nobody"));
         }
         return round.end().by() == EndedBy.SESSION && !tally.quorum()
-                ? List.of(words.message("undecided.quorum"))
-                : words.reasons(round.sentences());
+                ? List.of(formatter.message("undecided.quorum"))
+                : formatter.reasons(round.sentences());
     }
 
     private List<String> motion(Outcome outcome) {
         List<String> sentences = new ArrayList<>();
-        sentences.add(words.message(
+        sentences.add(formatter.message(
                 round.end().by() == EndedBy.CONSENT ? "decided.consent" : "decided." + outcome, count(outcome)));
         int inFavour = tally.count(Vote.APPROVE) + tally.count(Vote.APPROVE_WITH_CONDITIONS);
         int winning = outcome == Outcome.APPROVED_WITH_CONDITIONS ? inFavour : tally.count(outcome.vote());
         Integer limit = round.rule().maximumRejections();
         if (outcome == Outcome.RETURNED && limit != null && tally.count(Vote.REJECT) > limit) {
-            sentences.add(words.count("decided.blocked", limit));
+            sentences.add(formatter.count("decided.blocked", limit));
         } else if (winning < majority()) {
-            sentences.add(words.message(outcome == Outcome.RETURNED ? "decided.no-majority" : "decided.tie"));
+            sentences.add(formatter.message(outcome == Outcome.RETURNED ? "decided.no-majority" : "decided.tie"));
         }
         return sentences;
     }
@@ -109,17 +109,17 @@ final class DecisionText {
         Stream.concat(Stream.of(leading), Stream.of(Vote.values()))
                 .distinct()
                 .filter(it -> tally.count(it) > 0)
-                .forEach(it -> counts.add(words.count(
+                .forEach(it -> counts.add(formatter.count(
                         (counts.isEmpty() && it != Vote.ABSTAIN ? "count.first." : "count.") + it, tally.count(it))));
-        return counts.isEmpty() ? words.count("count.votes", 0) : words.list(counts);
+        return counts.isEmpty() ? formatter.count("count.votes", 0) : formatter.list(counts);
     }
 
     private List<String> election(ChoiceCount count) {
         Choice choice = count.choice();
         List<String> sentences = new ArrayList<>();
-        sentences.add(count.chair(words.calendar()
+        sentences.add(count.chair(formatter.calendar()
                         .dayOf(Objects.requireNonNull(round.end().at())))
-                .map(it -> words.message("elected.chair", it.name(), words.day(it.from())))
+                .map(it -> formatter.message("elected.chair", it.name(), formatter.day(it.from())))
                 .orElseGet(() -> reason(
                         count.chosen().isEmpty() ? "council.choice.none" : "council.choice.chosen", count.chosen())));
         List<Integer> votes = count.result().votes();
@@ -128,22 +128,22 @@ final class DecisionText {
                 .boxed()
                 .filter(it -> votes.get(it - 1) > 0 || !count.withdrawn().contains(it))
                 .sorted(Comparator.comparing(it -> -votes.get(it - 1)))
-                .forEach(it -> counts.add(words.message(
+                .forEach(it -> counts.add(formatter.message(
                         "count.option",
-                        words.count("count.votes", votes.get(it - 1)),
+                        formatter.count("count.votes", votes.get(it - 1)),
                         choice.option(it).name())));
         if (tally.count(Vote.ABSTAIN) > 0) {
-            counts.add(words.count("count.BLANK", tally.count(Vote.ABSTAIN)));
+            counts.add(formatter.count("count.BLANK", tally.count(Vote.ABSTAIN)));
         }
         if (!counts.isEmpty()) {
-            sentences.add(MinutesFormatter.sentence(words.message("elected.count", words.list(counts))));
+            sentences.add(MinutesFormatter.sentence(formatter.message("elected.count", formatter.list(counts))));
         }
         if (!count.result().tied().isEmpty()) {
             sentences.add(
                     reason("council.choice.tied", choice.names(count.result().tied())));
         }
         if (chairBrokeTie(count)) {
-            sentences.add(words.message("decided.tie"));
+            sentences.add(formatter.message("decided.tie"));
         }
         return sentences;
     }
@@ -159,18 +159,18 @@ final class DecisionText {
     }
 
     private String requirements() {
-        String quorum = words.count(round.isSecondCall() ? "rule.quorum.second" : "rule.quorum", tally.quorumNeeded());
+        String quorum = formatter.count(round.isSecondCall() ? "rule.quorum.second" : "rule.quorum", tally.quorumNeeded());
         Choice choice = round.item().choice();
         if (round.end().outcome() == null) {
             return MinutesFormatter.sentence(quorum);
         }
         if (choice != null && choice.by() == WinningRule.MOST_VOTES) {
-            return words.message("rule.most-votes", quorum);
+            return formatter.message("rule.most-votes", quorum);
         }
         int needed = choice == null && round.end().outcome() != Outcome.REJECTED
                 ? Math.max(majority(), round.rule().minimumApprovals())
                 : majority();
-        return words.message("rule.majority", quorum, words.count("count.votes", needed));
+        return formatter.message("rule.majority", quorum, formatter.count("count.votes", needed));
     }
 
     private int majority() {
@@ -178,6 +178,6 @@ final class DecisionText {
     }
 
     private String reason(String key, List<String> names) {
-        return RuleMessage.of(key, words.list(names)).in(words.texts(), words.locale());
+        return RuleMessage.of(key, formatter.list(names)).in(formatter.texts(), formatter.locale());
     }
 }

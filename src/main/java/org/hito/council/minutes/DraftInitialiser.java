@@ -14,10 +14,10 @@ import org.springframework.transaction.annotation.Transactional;
 class DraftInitialiser {
 
     private final MinutesList minutes;
-    private final CanonicalText canonical;
+    private final CanonicalMinutesText canonical;
     private final DraftTable table;
 
-    DraftInitialiser(MinutesList minutes, CanonicalText canonical, DraftTable table) {
+    DraftInitialiser(MinutesList minutes, CanonicalMinutesText canonical, DraftTable table) {
         this.minutes = minutes;
         this.canonical = canonical;
         this.table = table;
@@ -35,7 +35,7 @@ class DraftInitialiser {
         UUID id = drafted.id();
         table.begin(
                 id,
-                canonical.write(new CanonicalText.Bilingual(drafted.spanish(), drafted.english())),
+                canonical.write(new CanonicalMinutesText.Bilingual(drafted.spanish(), drafted.english())),
                 Stream.concat(
                                 drafted.spanish().parts().stream()
                                         .map(Part::point)

@@ -9,7 +9,7 @@ import java.util.UUID;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Position;
 import org.hito.council.body.Seat;
-import org.hito.council.session.AttendanceEvidence;
+import org.hito.council.session.AttendanceConsistencyCheck;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionClosed;
 import org.hito.council.session.SessionReader;
@@ -36,7 +36,7 @@ class DraftMinutes {
     private final SessionReader sessions;
     private final MinutesSourceLoader gather;
     private final MinutesTable table;
-    private final CanonicalText canonical;
+    private final CanonicalMinutesText canonical;
     private final MinutesAuditWriter auditLog;
     private final Bodies bodies;
     private final MessageSource texts;
@@ -48,7 +48,7 @@ class DraftMinutes {
             SessionReader sessions,
             MinutesSourceLoader gather,
             MinutesTable table,
-            CanonicalText canonical,
+            CanonicalMinutesText canonical,
             MinutesAuditWriter auditLog,
             Bodies bodies,
             MessageSource texts,
@@ -100,11 +100,11 @@ class DraftMinutes {
     }
 
     /** Generates the text again after the attendance was corrected. */
-    CanonicalText.Bilingual rewrite(UUID id, int number) {
+    CanonicalMinutesText.Bilingual rewrite(UUID id, int number) {
         Session session = sessions.of(id);
         MinutesSources sources = gather.of(session);
-        sources.rounds().values().forEach(it -> AttendanceEvidence.recount(it, session.seats()));
-        return new CanonicalText.Bilingual(write(sources, number, SPANISH), write(sources, number, Locale.ENGLISH));
+        sources.rounds().values().forEach(it -> AttendanceConsistencyCheck.recount(it, session.seats()));
+        return new CanonicalMinutesText.Bilingual(write(sources, number, SPANISH), write(sources, number, Locale.ENGLISH));
     }
 
     /** Lets the officers of a corrected session sign its draft. */

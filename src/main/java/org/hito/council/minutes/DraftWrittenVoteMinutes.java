@@ -52,7 +52,7 @@ public class DraftWrittenVoteMinutes
     private final Bodies bodies;
     private final MinutesSourceLoader gather;
     private final MinutesTable table;
-    private final CanonicalText canonical;
+    private final CanonicalMinutesText canonical;
     private final MinutesAuditWriter auditLog;
     private final People people;
     private final MessageSource texts;
@@ -66,7 +66,7 @@ public class DraftWrittenVoteMinutes
             Bodies bodies,
             MinutesSourceLoader gather,
             MinutesTable table,
-            CanonicalText canonical,
+            CanonicalMinutesText canonical,
             MinutesAuditWriter auditLog,
             People people,
             MessageSource texts,
@@ -169,7 +169,7 @@ public class DraftWrittenVoteMinutes
     }
 
     private MinutesText write(MinutesSources sources, int number, Locale language) {
-        return new VoteMinutes(sources, new MinutesFormatter(texts, language, calendar, sources.names())).write(number);
+        return new WrittenVoteMinutesWriter(sources, new MinutesFormatter(texts, language, calendar, sources.names())).write(number);
     }
 
     private @Nullable UUID chair(Round round) {

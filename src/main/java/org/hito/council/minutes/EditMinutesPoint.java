@@ -63,7 +63,7 @@ public class EditMinutesPoint
     private static final String RECOMMENDATIONS = "recommendations";
 
     private final StartDrafts drafts;
-    private final MinutesDraftService desk;
+    private final MinutesDraftService draftService;
     private final DraftTable table;
     private final SyncActionItems agree;
     private final ActionItemAssignees people;
@@ -78,7 +78,7 @@ public class EditMinutesPoint
 
     EditMinutesPoint(
             StartDrafts drafts,
-            MinutesDraftService desk,
+            MinutesDraftService draftService,
             DraftTable table,
             SyncActionItems agree,
             ActionItemAssignees people,
@@ -91,7 +91,7 @@ public class EditMinutesPoint
             Bodies bodies,
             RecusedMembers recused) {
         this.drafts = drafts;
-        this.desk = desk;
+        this.draftService = draftService;
         this.table = table;
         this.agree = agree;
         this.people = people;
@@ -120,7 +120,7 @@ public class EditMinutesPoint
         if (!target.text("number").isEmpty()) {
             return target;
         }
-        DraftPoint point = desk.point(target.id("problem.point-not-found"));
+        DraftPoint point = draftService.point(target.id("problem.point-not-found"));
         return Target.of(point.minutes()).with("number", point.number()).with(BY_POINT_ID, true);
     }
 
@@ -149,19 +149,19 @@ public class EditMinutesPoint
 
     @Override
     public boolean isStored(MinutesContext context) {
-        return desk.point(context).wording() != null;
+        return draftService.point(context).wording() != null;
     }
 
     @Override
     public Permission precondition(MinutesContext context) {
-        return desk.editable(context);
+        return draftService.editable(context);
     }
 
     @Override
     public FormPrefill prefill(MinutesContext context) {
-        DraftPoint point = desk.point(context);
+        DraftPoint point = draftService.point(context);
         ObjectNode data =
-                json.createObjectNode().put("title", desk.localisedTitle(point, LocaleContextHolder.getLocale()));
+                json.createObjectNode().put("title", draftService.localisedTitle(point, LocaleContextHolder.getLocale()));
         if (point.wording() != null) {
             data.put("discussed", point.wording().discussed());
             if (!point.wording().recommendations().isEmpty()) {
@@ -193,14 +193,14 @@ public class EditMinutesPoint
         if (context.target().variables().containsKey(BY_POINT_ID)) {
             return form;
         }
-        DraftPoint point = desk.point(context);
+        DraftPoint point = draftService.point(context);
         return form.on(new Topic(point.id(), point.wordingId()));
     }
 
     /** Resumes a saved draft, even if someone else has edited the point since. */
     @Override
     public PreparedForm preselect(PreparedForm form, MinutesContext context, Target target) {
-        return forEachWording(desk.point(context), form)
+        return forEachWording(draftService.point(context), form)
                 .filter(it -> drafts.find(it).isPresent())
                 .findFirst()
                 .orElse(form);
@@ -209,7 +209,7 @@ public class EditMinutesPoint
     /** Shows the comments on the point and who is recused from it. After a conflict, the page also shows the current wording. */
     @Override
     public PageLayout layout(PageLayout standard, MinutesContext context, Model model) {
-        DraftPoint point = desk.point(context);
+        DraftPoint point = draftService.point(context);
         model.addAttribute("before", "council/draft :: said");
         model.addAttribute("said", comments.on(point));
         model.addAttribute("recused", String.join(", ", recused.names(context.minutes(), point.number())));
@@ -217,13 +217,13 @@ public class EditMinutesPoint
             model.addAttribute("beside", "council/draft :: theirs");
             model.addAttribute("theirs", point.wording());
         }
-        return standard.about(desk.localisedTitle(point, LocaleContextHolder.getLocale()));
+        return standard.about(draftService.localisedTitle(point, LocaleContextHolder.getLocale()));
     }
 
     @Override
     public DraftId execute(MinutesContext context, FormInput input) {
         WordPointForm form = input.validate(WordPointForm.class, EditMinutesPoint::wrong);
-        DraftPoint point = desk.point(context);
+        DraftPoint point = draftService.point(context);
         DraftPoint.Wording last = point.wording();
         // A form with a version has been checked field by field already.
         if (last != null && FormVersion.sent().isEmpty() && !last.id().equals(wordingRead(context.target()))) {
@@ -243,7 +243,7 @@ public class EditMinutesPoint
     }
 
     private void save(Minutes minutes, DraftPoint point, WordPointForm form) {
-        String title = desk.titleToStore(point, form.title().strip());
+        String title = draftService.titleToStore(point, form.title().strip());
         String discussed = Objects.requireNonNullElse(form.discussed(), "").strip();
         String recommendations = Objects.requireNonNullElse(form.recommendations(), "")
                 .lines()
@@ -254,7 +254,7 @@ public class EditMinutesPoint
         boolean tasksChanged = agree.execute(
                 minutes, point.number(), rows.stream().map(this::agreed).toList());
         DraftPoint.Wording last = point.wording();
-        boolean same = title.equals(desk.title(point))
+        boolean same = title.equals(draftService.title(point))
                 && discussed.equals(last == null ? "" : last.discussed())
                 && recommendations.equals(last == null ? "" : last.recommendations());
         // Saving an unchanged text still counts as an answer to open comments.
@@ -271,14 +271,14 @@ public class EditMinutesPoint
                         recommendations,
                         currentUser.person(),
                         clock.instant()));
-        desk.rebuild(
+        draftService.rebuild(
                 minutes,
                 RewordMinutes.Change.WORDED,
                 Map.of("point", point.number(), "title", title, "text", discussed, RECOMMENDATIONS, recommendations));
     }
 
     private boolean hasOpenComments(DraftPoint point) {
-        return desk.comments(point.minutes()).stream()
+        return draftService.comments(point.minutes()).stream()
                 .anyMatch(it -> it.point().equals(point.id()) && !it.answered(point));
     }
 

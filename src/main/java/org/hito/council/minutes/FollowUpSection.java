@@ -21,20 +21,20 @@ final class FollowUpSection {
 
     private FollowUpSection() {}
 
-    static Part ofConditions(MinutesSources sources, MinutesFormatter words) {
+    static Part ofConditions(MinutesSources sources, MinutesFormatter formatter) {
         List<List<String>> rows = new ArrayList<>();
         for (AgendaPoint point : sources.session().agenda()) {
             sources.round(point)
                     .map(it -> sources.conditions().get(it.id()))
                     .orElse(List.of())
                     .forEach(it -> rows.add(
-                            row(it.text(), "condition", point.number(), words.name(it.owner()), it.due(), words)));
+                            row(it.text(), "condition", point.number(), formatter.name(it.owner()), it.due(), formatter)));
         }
-        return section(rows, words);
+        return section(rows, formatter);
     }
 
     /** Adds the action items. A draft of an earlier release has no such section, and gets one only if there are any. */
-    static Optional<Part> withTasks(MinutesText generated, List<ActionItem> tasks, MinutesFormatter words) {
+    static Optional<Part> withTasks(MinutesText generated, List<ActionItem> tasks, MinutesFormatter formatter) {
         if (tasks.isEmpty()) {
             return find(generated);
         }
@@ -44,10 +44,10 @@ final class FollowUpSection {
             ActionItemDetails actionItemDetails = task.what();
             String owner = actionItemDetails.person() == null
                     ? Objects.requireNonNullElse(actionItemDetails.name(), "")
-                    : words.name(actionItemDetails.person());
-            rows.add(row(actionItemDetails.text(), "task", task.point(), owner, actionItemDetails.until(), words));
+                    : formatter.name(actionItemDetails.person());
+            rows.add(row(actionItemDetails.text(), "task", task.point(), owner, actionItemDetails.until(), formatter));
         }
-        return Optional.of(section(rows, words));
+        return Optional.of(section(rows, formatter));
     }
 
     /** Only the rows of these points; empty if they have none. */
@@ -70,22 +70,22 @@ final class FollowUpSection {
     }
 
     private static List<String> row(
-            String text, String kind, int point, String owner, LocalDate due, MinutesFormatter words) {
+            String text, String kind, int point, String owner, LocalDate due, MinutesFormatter formatter) {
         return List.of(
                 MinutesFormatter.line(text),
-                words.message("follow-up." + kind),
-                point == DraftPoint.BESIDE ? words.message("follow-up.other") : SessionMinutes.number(point),
+                formatter.message("follow-up." + kind),
+                point == DraftPoint.BESIDE ? formatter.message("follow-up.other") : SessionMinutes.number(point),
                 owner,
-                words.day(due));
+                formatter.day(due));
     }
 
-    private static Part section(List<List<String>> rows, MinutesFormatter words) {
+    private static Part section(List<List<String>> rows, MinutesFormatter formatter) {
         return rows.isEmpty()
-                ? section(words.message("follow-up"), List.of(words.message("follow-up.none")), null)
+                ? section(formatter.message("follow-up"), List.of(formatter.message("follow-up.none")), null)
                 : section(
-                        words.message("follow-up"),
+                        formatter.message("follow-up"),
                         List.of(),
-                        words.table(rows, "description", "kind", "point", "owner", "due"));
+                        formatter.table(rows, "description", "kind", "point", "owner", "due"));
     }
 
     private static Part section(String heading, List<String> sentences, @Nullable Table table) {

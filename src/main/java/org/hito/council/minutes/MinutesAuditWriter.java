@@ -53,11 +53,11 @@ class MinutesAuditWriter {
     }
 
     /** Records additional minutes, written by the current user, and links them to the minutes that they correct. */
-    void corrected(Minutes minutes, Minutes.Link corrects, String words, String digestOfCopy) {
+    void corrected(Minutes minutes, Minutes.Link corrects, String correctionText, String digestOfCopy) {
         auditLog.record(of(minutes, "council.minutes-corrected")
                 .with("corrects", corrects.id().toString())
                 .with("corrected", corrects.number())
-                .with("text", words));
+                .with("text", correctionText));
         auditLog.record(of(minutes, DRAFTED)
                 .with("corrects", corrects.id().toString())
                 .with("digest", minutes.digest())
@@ -72,11 +72,11 @@ class MinutesAuditWriter {
     void reworded(
             Minutes minutes,
             RewordMinutes.Change change,
-            Map<String, @Nullable Object> told,
+            Map<String, @Nullable Object> details,
             String digest,
             String digestOfCopy) {
         AuditEntry entry = of(minutes, change.event());
-        for (var it : told.entrySet()) {
+        for (var it : details.entrySet()) {
             entry = entry.with(it.getKey(), it.getValue());
         }
         auditLog.record(entry.with("digest", digest).with("digestOfCopy", digestOfCopy));

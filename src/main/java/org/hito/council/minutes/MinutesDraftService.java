@@ -27,7 +27,7 @@ public class MinutesDraftService {
     private final ComposeDraft compose;
     private final ItemTitles titles;
     private final SyncActionItems agree;
-    private final CanonicalText canonical;
+    private final CanonicalMinutesText canonical;
     private final RewordMinutes reword;
     private final MinutesOnAgenda session;
     private final CommunityCalendar calendar;
@@ -40,7 +40,7 @@ public class MinutesDraftService {
             ComposeDraft compose,
             ItemTitles titles,
             SyncActionItems agree,
-            CanonicalText canonical,
+            CanonicalMinutesText canonical,
             RewordMinutes reword,
             MinutesOnAgenda session,
             CommunityCalendar calendar,
@@ -141,26 +141,26 @@ public class MinutesDraftService {
 
     /** Returns the generated, read-only parts about an agenda item. */
     public List<Part> generatedParts(DraftPoint point, String language) {
-        CanonicalText.Bilingual record = record(point.minutes());
+        CanonicalMinutesText.Bilingual record = record(point.minutes());
         return compose.of(language.equals("en") ? record.en() : record.es(), point.number());
     }
 
     /** Replaces the generated text and keeps what the editors have written. */
-    void redraft(Minutes minutes, CanonicalText.Bilingual generated) {
+    void redraft(Minutes minutes, CanonicalMinutesText.Bilingual generated) {
         table.replaceRecord(minutes.id(), canonical.write(generated));
         rebuild(minutes, RewordMinutes.Change.REDRAFTED, Map.of());
     }
 
     /** Rebuilds the text of the minutes after an edit. */
-    void rebuild(Minutes minutes, RewordMinutes.Change change, Map<String, @Nullable Object> told) {
+    void rebuild(Minutes minutes, RewordMinutes.Change change, Map<String, @Nullable Object> details) {
         reword.execute(
                 minutes,
                 compose.compose(record(minutes.id()), table.points(minutes.id()), agree.of(minutes.id())),
                 change,
-                told);
+                details);
     }
 
-    private CanonicalText.Bilingual record(UUID minutes) {
+    private CanonicalMinutesText.Bilingual record(UUID minutes) {
         return canonical.read(table.record(minutes));
     }
 

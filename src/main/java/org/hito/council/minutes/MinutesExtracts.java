@@ -34,7 +34,7 @@ public class MinutesExtracts {
 
     private final MinutesTable table;
     private final MinutesAccess access;
-    private final MinutesPdf paper;
+    private final MinutesPdf minutesPdf;
     private final SessionReader sessions;
     private final RoundList rounds;
     private final Initiatives initiatives;
@@ -44,7 +44,7 @@ public class MinutesExtracts {
     MinutesExtracts(
             MinutesTable table,
             MinutesAccess access,
-            MinutesPdf paper,
+            MinutesPdf minutesPdf,
             SessionReader sessions,
             RoundList rounds,
             Initiatives initiatives,
@@ -52,7 +52,7 @@ public class MinutesExtracts {
             CurrentUser currentUser) {
         this.table = table;
         this.access = access;
-        this.paper = paper;
+        this.minutesPdf = minutesPdf;
         this.sessions = sessions;
         this.rounds = rounds;
         this.initiatives = initiatives;
@@ -122,7 +122,7 @@ public class MinutesExtracts {
                 .map(Minutes::number)
                 .sorted()
                 .toList();
-        return paper.extract(minutes, parts, initiatives.get(initiative).name(), correctedBy, language);
+        return minutesPdf.extract(minutes, parts, initiatives.get(initiative).name(), correctedBy, language);
     }
 
     private Predicate<UUID> recused(List<Point> points) {

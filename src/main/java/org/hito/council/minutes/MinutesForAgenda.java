@@ -33,7 +33,7 @@ class MinutesForAgenda implements MinutesAwaitingApproval {
     private final MinutesList minutes;
     private final MinutesDraftService drafts;
     private final OpenItem openItem;
-    private final MinutesApprovalTexts words;
+    private final MinutesApprovalTexts approvalTexts;
 
     MinutesForAgenda(
             JdbcClient jdbc,
@@ -41,13 +41,13 @@ class MinutesForAgenda implements MinutesAwaitingApproval {
             MinutesList minutes,
             MinutesDraftService drafts,
             OpenItem openItem,
-            MinutesApprovalTexts words) {
+            MinutesApprovalTexts approvalTexts) {
         this.jdbc = jdbc;
         this.points = points;
         this.minutes = minutes;
         this.drafts = drafts;
         this.openItem = openItem;
-        this.words = words;
+        this.approvalTexts = approvalTexts;
     }
 
     @Override
@@ -55,7 +55,7 @@ class MinutesForAgenda implements MinutesAwaitingApproval {
         return waiting(body).stream()
                 .map(it -> new Draft(
                         it.id(),
-                        words.title(it.number(), LocaleContextHolder.getLocale()),
+                        approvalTexts.title(it.number(), LocaleContextHolder.getLocale()),
                         drafts.sharing(it).isPresent()))
                 .toList();
     }
@@ -80,12 +80,12 @@ class MinutesForAgenda implements MinutesAwaitingApproval {
     @Transactional(propagation = Propagation.MANDATORY)
     public List<UUID> submitApprovals(UUID body, UUID secretary, List<UUID> ids) {
         Map<UUID, Minutes> waiting = waiting(body).stream().collect(Collectors.toMap(Minutes::id, Function.identity()));
-        List<UUID> asked = new ArrayList<>();
+        List<UUID> itemIds = new ArrayList<>();
         for (UUID id : ids) {
             Minutes drafted = waiting.remove(id);
-            asked.add(drafted == null ? id : ask(drafted, secretary));
+            itemIds.add(drafted == null ? id : ask(drafted, secretary));
         }
-        return asked;
+        return itemIds;
     }
 
     /** Submits the minutes as a matter for a session only; outside a session, the person who presided approves them. */
@@ -96,8 +96,8 @@ class MinutesForAgenda implements MinutesAwaitingApproval {
                         null,
                         null,
                         1,
-                        words.title(drafted.number()),
-                        words.text(),
+                        approvalTexts.title(drafted.number()),
+                        approvalTexts.text(),
                         List.of(new ItemDocument(
                                 drafted.spanish().title(), "/minutes/" + drafted.id(), drafted.digest())),
                         List.of(),
@@ -116,7 +116,7 @@ class MinutesForAgenda implements MinutesAwaitingApproval {
     }
 
     @Override
-    public Set<UUID> among(Collection<UUID> asked) {
-        return points.among(asked);
+    public Set<UUID> among(Collection<UUID> itemIds) {
+        return points.among(itemIds);
     }
 }

@@ -88,14 +88,14 @@ public class MinutesList implements MinutesOfSession {
      * voting log, so minutes with a point from which the user is recused are left out.
      */
     public List<Minutes> ofRounds(Collection<UUID> rounds) {
-        UUID[] asked = rounds.toArray(UUID[]::new);
+        UUID[] roundIds = rounds.toArray(UUID[]::new);
         List<UUID> ids = jdbc.sql(
                         """
                         WITH told AS (SELECT id FROM council_minutes WHERE round = ANY (?)
                           OR session IN (SELECT session FROM council_session_point WHERE round = ANY (?)))
                         SELECT id FROM council_minutes WHERE id IN (SELECT id FROM told) OR corrects IN (SELECT id FROM told)
                         """)
-                .params(asked, asked)
+                .params(roundIds, roundIds)
                 .query(UUID.class)
                 .list();
         return table.all(ids).stream()

@@ -67,11 +67,11 @@ public class MinutesPdf {
 
     /** Returns the PDF; the caller checks access. Throws {@link MinutesChanged} if the stored PDF differs from the signed one. */
     public byte[] of(Minutes minutes, String language) {
-        Optional<byte[]> paper = table.pdf(minutes.id(), language);
-        if (paper.isPresent() && !signed.intact(minutes, language, paper.get())) {
+        Optional<byte[]> pdfBytes = table.pdf(minutes.id(), language);
+        if (pdfBytes.isPresent() && !signed.intact(minutes, language, pdfBytes.get())) {
             throw new MinutesChanged(minutes);
         }
-        return paper.orElseGet(() -> print(minutes, null, language, differs(minutes)));
+        return pdfBytes.orElseGet(() -> print(minutes, null, language, differs(minutes)));
     }
 
     /** The file of {@link #of}, with its name. */
@@ -93,11 +93,11 @@ public class MinutesPdf {
         if (text.annex().isEmpty()) {
             throw new NotFound("problem.minutes-without-annex");
         }
-        MinutesFormatter words = wording(language);
+        MinutesFormatter formatter = wording(language);
         return excerpt(
                 minutes,
-                new MinutesText(words.message("annex.title", text.title()), text.body(), text.annex()),
-                signatureBlock(minutes, words.locale()),
+                new MinutesText(formatter.message("annex.title", text.title()), text.body(), text.annex()),
+                signatureBlock(minutes, formatter.locale()),
                 List.of(),
                 language);
     }
@@ -106,19 +106,19 @@ public class MinutesPdf {
     MinutesFile extract(
             Minutes minutes, List<Part> parts, String initiative, List<Integer> correctedBy, String language) {
         MinutesText text = minutes.in(language);
-        MinutesFormatter words = wording(language);
-        MinutesSignatureBlock closing = signatureBlock(minutes, words.locale());
+        MinutesFormatter formatter = wording(language);
+        MinutesSignatureBlock closing = signatureBlock(minutes, formatter.locale());
         List<String> notes = new ArrayList<>();
-        notes.add(words.message(
+        notes.add(formatter.message(
                 "extract.note",
                 initiative,
-                words.list(closing.signatures().stream()
-                        .map(it -> words.message("seat", it.name(), it.as()))
+                formatter.list(closing.signatures().stream()
+                        .map(it -> formatter.message("seat", it.name(), it.as()))
                         .toList())));
-        correctedBy.forEach(it -> notes.add(words.message("extract.corrected", SessionMinutes.number(it))));
+        correctedBy.forEach(it -> notes.add(formatter.message("extract.corrected", SessionMinutes.number(it))));
         return excerpt(
                 minutes,
-                new MinutesText(words.message("extract.title", text.title()), text.body(), parts),
+                new MinutesText(formatter.message("extract.title", text.title()), text.body(), parts),
                 closing,
                 notes,
                 language);

@@ -235,9 +235,9 @@ class MinutesRecords implements RecordDeclaration {
     private void digests(Map<String, @Nullable Object> minutes) {
         Map<?, ?> text = minutes.get("text") instanceof Map<?, ?> read ? read : Map.of();
         String digest = digest(text.get("es"));
-        Object beside = minutes.get("beside");
+        Object storedDigest = minutes.get("beside");
         // the stored digest is appended if it differs from the computed one
-        minutes.put("digest", digest.equals(beside) ? digest : digest + " " + beside);
+        minutes.put("digest", digest.equals(storedDigest) ? digest : digest + " " + storedDigest);
         minutes.put("digestOfCopy", digest(text.get("en")));
     }
 

@@ -34,67 +34,67 @@ public record MinutesSignatureBlock(String standing, List<Signed> signatures, Li
             boolean ahead,
             @Nullable String entryHash,
             @Nullable String checkpoint,
-            MinutesFormatter words) {
+            MinutesFormatter formatter) {
         List<Fact> proofs = new ArrayList<>();
-        proofs.add(new Fact(words.message("proof.digest"), minutes.digest()));
-        proofs.add(new Fact(words.message("proof.entry"), entryHash == null ? words.message("proof.none") : entryHash));
+        proofs.add(new Fact(formatter.message("proof.digest"), minutes.digest()));
+        proofs.add(new Fact(formatter.message("proof.entry"), entryHash == null ? formatter.message("proof.none") : entryHash));
         proofs.add(new Fact(
-                words.message("proof.checkpoint"), checkpoint == null ? words.message("proof.later") : checkpoint));
+                formatter.message("proof.checkpoint"), checkpoint == null ? formatter.message("proof.later") : checkpoint));
         return new MinutesSignatureBlock(
-                standing(minutes, ahead, words),
-                List.of(signed(minutes, SignsAs.CHAIR, words), signed(minutes, SignsAs.SECRETARY, words)),
+                standing(minutes, ahead, formatter),
+                List.of(signed(minutes, SignsAs.CHAIR, formatter), signed(minutes, SignsAs.SECRETARY, formatter)),
                 proofs);
     }
 
-    private static String standing(Minutes minutes, boolean ahead, MinutesFormatter words) {
+    private static String standing(Minutes minutes, boolean ahead, MinutesFormatter formatter) {
         Minutes.Approval approval = minutes.approval();
         if (approval == null) {
-            return words.message(ahead ? "standing.ahead" : "standing.draft");
+            return formatter.message(ahead ? "standing.ahead" : "standing.draft");
         }
         String approved = approval.round() == null
-                ? words.message("standing.approved", words.name(approval.by()), words.moment(approval.at()))
-                : words.message("standing.carried", words.moment(approval.at()));
+                ? formatter.message("standing.approved", formatter.name(approval.by()), formatter.moment(approval.at()))
+                : formatter.message("standing.carried", formatter.moment(approval.at()));
         boolean signed = minutes.signatures().size() == SignsAs.values().length;
         return approved + " "
                 + (signed
-                        ? words.message("standing.signed")
-                        : words.message("standing.unsigned", missing(minutes, words)));
+                        ? formatter.message("standing.signed")
+                        : formatter.message("standing.unsigned", missing(minutes, formatter)));
     }
 
-    private static String missing(Minutes minutes, MinutesFormatter words) {
+    private static String missing(Minutes minutes, MinutesFormatter formatter) {
         return Stream.of(SignsAs.values())
-                .map(as -> signed(minutes, as, words))
+                .map(as -> signed(minutes, as, formatter))
                 .filter(it -> !it.given())
                 .map(Signed::name)
                 .collect(Collectors.joining(", "));
     }
 
-    private static Signed signed(Minutes minutes, SignsAs as, MinutesFormatter words) {
+    private static Signed signed(Minutes minutes, SignsAs as, MinutesFormatter formatter) {
         return minutes.signature(as)
                 .map(it -> new Signed(
-                        office(minutes, as, it.person(), words),
-                        words.name(it.person()),
-                        words.message("signed", MinutesFormatter.line(it.statement()), words.moment(it.at())) + " "
-                                + words.texts()
+                        office(minutes, as, it.person(), formatter),
+                        formatter.name(it.person()),
+                        formatter.message("signed", MinutesFormatter.line(it.statement()), formatter.moment(it.at())) + " "
+                                + formatter.texts()
                                         .getMessage(
                                                 "identity.check.passed."
                                                         + it.identity().method(),
                                                 new Object[] {it.identity().provider()},
-                                                words.locale()),
+                                                formatter.locale()),
                         true))
                 .orElseGet(() -> new Signed(
-                        office(minutes, as, as == SignsAs.CHAIR ? minutes.chair() : minutes.secretary(), words),
-                        words.name(as == SignsAs.CHAIR ? minutes.chair() : minutes.secretary()),
-                        words.message("unsigned"),
+                        office(minutes, as, as == SignsAs.CHAIR ? minutes.chair() : minutes.secretary(), formatter),
+                        formatter.name(as == SignsAs.CHAIR ? minutes.chair() : minutes.secretary()),
+                        formatter.message("unsigned"),
                         false));
     }
 
     /** The signature repeats what the text says about an acting officer. */
-    private static String office(Minutes minutes, SignsAs as, UUID person, MinutesFormatter words) {
-        String acting = words.message("acting", words.name(person));
-        boolean acted = minutes.in(words.locale().getLanguage()).parts().stream()
+    private static String office(Minutes minutes, SignsAs as, UUID person, MinutesFormatter formatter) {
+        String acting = formatter.message("acting", formatter.name(person));
+        boolean acted = minutes.in(formatter.locale().getLanguage()).parts().stream()
                 .flatMap(it -> it.facts().stream())
                 .anyMatch(it -> it.value().contains(acting));
-        return acted ? words.message("acting.office", words.constant(as)) : words.constant(as);
+        return acted ? formatter.message("acting.office", formatter.constant(as)) : formatter.constant(as);
     }
 }

@@ -48,7 +48,7 @@ class MinutesSourceLoader {
     private final SessionTexts own;
     private final PhonedVotes phonedVotes;
     private final JdbcClient jdbc;
-    private final Memberships memberships;
+    private final FilledSeatHistory filledSeatHistory;
 
     MinutesSourceLoader(
             Bodies bodies,
@@ -61,7 +61,7 @@ class MinutesSourceLoader {
             SessionTexts own,
             PhonedVotes phonedVotes,
             JdbcClient jdbc,
-            Memberships memberships) {
+            FilledSeatHistory filledSeatHistory) {
         this.bodies = bodies;
         this.rounds = rounds;
         this.initiatives = initiatives;
@@ -72,7 +72,7 @@ class MinutesSourceLoader {
         this.own = own;
         this.phonedVotes = phonedVotes;
         this.jdbc = jdbc;
-        this.memberships = memberships;
+        this.filledSeatHistory = filledSeatHistory;
     }
 
     MinutesSources of(Session session) {
@@ -88,23 +88,23 @@ class MinutesSourceLoader {
                 voted.values().stream().collect(Collectors.toMap(Round::id, this::conditions));
         Map<UUID, List<PhonedVote>> phoned =
                 voted.values().stream().collect(Collectors.toMap(Round::id, phonedVotes::counted));
-        Map<UUID, List<Step>> told = voted.values().stream().collect(Collectors.toMap(Round::id, steps::of));
+        Map<UUID, List<Step>> stepsByRound = voted.values().stream().collect(Collectors.toMap(Round::id, steps::of));
         return new MinutesSources(
                 session,
                 bodies.get(session.body()),
                 items,
                 voted,
                 initiatives(items),
-                told,
+                stepsByRound,
                 conditions,
-                names(session, voted, conditions, phoned, told),
+                names(session, voted, conditions, phoned, stepsByRound),
                 guestsAndApologies.guests(session.id()),
                 guestsAndApologies.apologies(session.id()).stream()
                         .map(Apology::person)
                         .collect(Collectors.toSet()),
                 approvals(items.keySet()),
                 phoned,
-                memberships.of(session),
+                filledSeatHistory.of(session),
                 titles,
                 own);
     }
@@ -148,7 +148,7 @@ class MinutesSourceLoader {
             Map<UUID, Round> voted,
             Map<UUID, List<SetCondition>> conditions,
             Map<UUID, List<PhonedVote>> phoned,
-            Map<UUID, List<Step>> told) {
+            Map<UUID, List<Step>> stepsByRound) {
         Set<UUID> ids = new HashSet<>(List.of(session.convenedBy(), session.secretary()));
         session.seats().forEach(seat -> Stream.concat(
                         Stream.ofNullable(seat.holder()),
@@ -165,7 +165,7 @@ class MinutesSourceLoader {
                 .flatMap(it -> it.roll().stream())
                 .flatMap(it -> Stream.concat(it.people(), Stream.ofNullable(it.voter())))
                 .forEach(ids::add);
-        told.values().stream()
+        stepsByRound.values().stream()
                 .flatMap(List::stream)
                 .filter(Step::objects)
                 .flatMap(it -> Stream.ofNullable(it.by()))

@@ -72,13 +72,13 @@ record MinutesSources(
         return session.agenda().stream().flatMap(it -> round(it).stream());
     }
 
-    String title(AgendaPoint point, MinutesFormatter words) {
-        return MinutesFormatter.line(titles.say(point.title(), words.locale()));
+    String title(AgendaPoint point, MinutesFormatter formatter) {
+        return MinutesFormatter.line(titles.say(point.title(), formatter.locale()));
     }
 
     /** The text that was put to the body, line by line. */
-    List<String> question(Item item, MinutesFormatter words) {
-        return FrozenText.lines(titles.say(item.text(), words.locale())).stream()
+    List<String> question(Item item, MinutesFormatter formatter) {
+        return FrozenText.lines(titles.say(item.text(), formatter.locale())).stream()
                 .map(String::strip)
                 .toList();
     }

@@ -41,9 +41,9 @@ class MinutesTable {
             """;
 
     private final JdbcClient jdbc;
-    private final CanonicalText canonical;
+    private final CanonicalMinutesText canonical;
 
-    MinutesTable(JdbcClient jdbc, CanonicalText canonical) {
+    MinutesTable(JdbcClient jdbc, CanonicalMinutesText canonical) {
         this.jdbc = jdbc;
         this.canonical = canonical;
     }
@@ -85,13 +85,13 @@ class MinutesTable {
                 .param(minutes.chair())
                 .param(minutes.secretary())
                 .param(Timestamp.from(minutes.about()))
-                .param(canonical.write(new CanonicalText.Bilingual(minutes.spanish(), minutes.english())))
+                .param(canonical.write(new CanonicalMinutesText.Bilingual(minutes.spanish(), minutes.english())))
                 .param(minutes.digest())
                 .param(Timestamp.from(minutes.draftedAt()))
                 .update();
     }
 
-    void reword(UUID id, CanonicalText.Bilingual text, String digest) {
+    void reword(UUID id, CanonicalMinutesText.Bilingual text, String digest) {
         jdbc.sql("UPDATE council_minutes SET text = ?, digest = ? WHERE id = ?")
                 .params(canonical.write(text), digest, id)
                 .update();
@@ -127,8 +127,8 @@ class MinutesTable {
     }
 
     /** Stores the PDFs and marks the minutes as signed; they cannot change afterwards. */
-    void close(UUID id, String checkpoint, Map<String, byte[]> papers) {
-        papers.forEach((language, paper) -> jdbc.sql(
+    void close(UUID id, String checkpoint, Map<String, byte[]> pdfs) {
+        pdfs.forEach((language, paper) -> jdbc.sql(
                         "INSERT INTO council_minutes_file (minutes, language, content) VALUES (?, ?, ?)")
                 .params(id, language, paper)
                 .update());
@@ -216,7 +216,7 @@ class MinutesTable {
             throws SQLException {
         UUID id = row.getObject("id", UUID.class);
         UUID corrects = row.getObject("corrects", UUID.class);
-        CanonicalText.Bilingual text = canonical.read(row.getString("text"));
+        CanonicalMinutesText.Bilingual text = canonical.read(row.getString("text"));
         return new Minutes(
                 id,
                 row.getObject("body", UUID.class),

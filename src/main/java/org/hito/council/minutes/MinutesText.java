@@ -94,16 +94,16 @@ public record MinutesText(
 
     /** Returns all strings of the text in reading order. */
     public List<String> words() {
-        List<String> words = new ArrayList<>(List.of(title, body));
+        List<String> texts = new ArrayList<>(List.of(title, body));
         for (Part part : Stream.concat(parts.stream(), annex.stream()).toList()) {
-            words.add(part.heading);
-            part.facts.forEach(fact -> words.addAll(List.of(fact.label, fact.value)));
-            words.addAll(part.sentences);
+            texts.add(part.heading);
+            part.facts.forEach(fact -> texts.addAll(List.of(fact.label, fact.value)));
+            texts.addAll(part.sentences);
             if (part.table != null) {
-                words.addAll(part.table.columns);
-                part.table.rows.forEach(words::addAll);
+                texts.addAll(part.table.columns);
+                part.table.rows.forEach(texts::addAll);
             }
         }
-        return words;
+        return texts;
     }
 }

@@ -1,7 +1,7 @@
 package org.hito.council.minutes;
 
 import java.util.UUID;
-import org.hito.council.round.AgendaItems;
+import org.hito.council.round.AgendaVoteTransfers;
 import org.hito.council.round.RollSeat;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundClosed;
@@ -23,14 +23,14 @@ class MinutesVoteListener {
     private final ApproveMinutes approve;
     private final VoteRemarksAsComments remarks;
     private final RoundList rounds;
-    private final AgendaItems items;
+    private final AgendaVoteTransfers items;
 
     MinutesVoteListener(
             MinutesApprovalTable points,
             ApproveMinutes approve,
             VoteRemarksAsComments remarks,
             RoundList rounds,
-            AgendaItems items) {
+            AgendaVoteTransfers items) {
         this.points = points;
         this.approve = approve;
         this.remarks = remarks;

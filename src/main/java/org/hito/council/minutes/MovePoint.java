@@ -23,11 +23,11 @@ import org.hito.platform.Permission;
         errors = CommandRoute.Errors.ALL)
 class MovePoint implements InputCommand<MinutesContext, PointPositionRequest, DraftId> {
 
-    private final MinutesDraftService desk;
+    private final MinutesDraftService draftService;
     private final DraftTable table;
 
-    MovePoint(MinutesDraftService desk, DraftTable table) {
-        this.desk = desk;
+    MovePoint(MinutesDraftService draftService, DraftTable table) {
+        this.draftService = draftService;
         this.table = table;
     }
 
@@ -38,7 +38,7 @@ class MovePoint implements InputCommand<MinutesContext, PointPositionRequest, Dr
 
     @Override
     public Permission precondition(MinutesContext context) {
-        return desk.editable(context);
+        return draftService.editable(context);
     }
 
     @Override
@@ -49,7 +49,7 @@ class MovePoint implements InputCommand<MinutesContext, PointPositionRequest, Dr
             throw new BadInput("problem.point-without-place");
         }
         Minutes minutes = context.minutes();
-        DraftPoint moved = desk.point(context);
+        DraftPoint moved = draftService.point(context);
         List<DraftPoint> order = new ArrayList<>(table.points(minutes.id()));
         order.remove(moved);
         order.add(Math.max(0, Math.min(place - 1, order.size())), moved);
@@ -58,7 +58,7 @@ class MovePoint implements InputCommand<MinutesContext, PointPositionRequest, Dr
         }
         int now = order.indexOf(moved) + 1;
         if (now != moved.place()) {
-            desk.rebuild(minutes, RewordMinutes.Change.REARRANGED, Map.of("point", moved.number(), "place", now));
+            draftService.rebuild(minutes, RewordMinutes.Change.REARRANGED, Map.of("point", moved.number(), "place", now));
         }
         return new DraftId(minutes.id());
     }

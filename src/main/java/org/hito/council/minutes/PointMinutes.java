@@ -23,42 +23,42 @@ final class PointMinutes {
     private final MinutesSources sources;
     private final AgendaPoint point;
     private final Item item;
-    private final MinutesFormatter words;
+    private final MinutesFormatter formatter;
 
-    PointMinutes(MinutesSources sources, AgendaPoint point, MinutesFormatter words) {
+    PointMinutes(MinutesSources sources, AgendaPoint point, MinutesFormatter formatter) {
         this.sources = sources;
         this.point = point;
         this.item = Objects.requireNonNull(sources.items().get(point.item()));
-        this.words = words;
+        this.formatter = formatter;
     }
 
     List<Part> write() {
         if (point.status() == AgendaStatus.WAITING || point.status() == AgendaStatus.LEFT_OUT) {
             String grounds = point.grounds() == null
                     ? ""
-                    : " " + words.message("grounds", MinutesFormatter.sentence(point.grounds()));
+                    : " " + formatter.message("grounds", MinutesFormatter.sentence(point.grounds()));
             return List.of(opening(Stream.concat(
-                            Stream.of(words.message("left-out") + grounds),
+                            Stream.of(formatter.message("left-out") + grounds),
                             sources.round(point).stream()
-                                    .flatMap(it -> new VoteStatements(sources, it, words).write().stream()))
+                                    .flatMap(it -> new VoteStatements(sources, it, formatter).write().stream()))
                     .toList()));
         }
         if (point.slot().last()) {
-            return List.of(opening(List.of(words.message("any-other"))));
+            return List.of(opening(List.of(formatter.message("any-other"))));
         }
         if (sources.body().advisory()) {
             return List.of(opening(summary()));
         }
         return List.of(
                 opening(summary()),
-                words.part(point.heard() ? "conclusion" : "resolution", decision())
+                formatter.part(point.heard() ? "conclusion" : "resolution", decision())
                         .of(point.number()));
     }
 
     private Part opening(List<String> sentences) {
         return new Part(
                 2,
-                words.message("point", SessionMinutes.number(point.number()), sources.title(point, words)),
+                formatter.message("point", SessionMinutes.number(point.number()), sources.title(point, formatter)),
                 List.of(),
                 sentences,
                 null,
@@ -67,7 +67,7 @@ final class PointMinutes {
 
     private List<String> summary() {
         if (sources.approvals().contains(item.id())) {
-            return List.of(words.message("summary.minutes"));
+            return List.of(formatter.message("summary.minutes"));
         }
         List<String> lines = new ArrayList<>(question());
         String context = context();
@@ -82,23 +82,23 @@ final class PointMinutes {
         Optional.ofNullable(item.initiative())
                 .map(sources.initiatives()::get)
                 .filter(it -> !point.title().contains(it))
-                .ifPresent(it -> sentences.add(words.message("summary.initiative", it)));
+                .ifPresent(it -> sentences.add(formatter.message("summary.initiative", it)));
         if (point.slot().presenter() != null) {
             sentences.add(MinutesFormatter.sentence(
-                    words.message("summary.presenter", point.slot().presenter())));
+                    formatter.message("summary.presenter", point.slot().presenter())));
         }
         if (item.submission() > 1) {
-            sentences.add(words.count("summary.resubmitted", item.submission() - 1));
+            sentences.add(formatter.count("summary.resubmitted", item.submission() - 1));
         }
         if (!item.parties().isEmpty()) {
-            sentences.add(MinutesFormatter.sentence(words.message("summary.parties", words.list(item.parties()))));
+            sentences.add(MinutesFormatter.sentence(formatter.message("summary.parties", formatter.list(item.parties()))));
         }
         return String.join(" ", sentences);
     }
 
     /** Quotes the request, because its claims are the submitter's and not those of the people who sign. */
     private List<String> question() {
-        List<String> lines = sources.question(item, words);
+        List<String> lines = sources.question(item, formatter);
         if (point.heard() || lines.isEmpty()) {
             return lines;
         }
@@ -115,22 +115,22 @@ final class PointMinutes {
             // The text of a milestone ends with what the council is asked to do.
             quoted += " […] " + lines.get(lines.size() - 1);
         }
-        String request = quoted.isEmpty() ? "" : words.message("summary.request", words.quote(quoted));
-        return List.of(whole ? request : (request + " " + words.message("asked.in-annex")).strip());
+        String request = quoted.isEmpty() ? "" : formatter.message("summary.request", formatter.quote(quoted));
+        return List.of(whole ? request : (request + " " + formatter.message("asked.in-annex")).strip());
     }
 
     private List<String> decision() {
         if (point.heard()) {
-            return List.of(words.message("noted"));
+            return List.of(formatter.message("noted"));
         }
         Round round = sources.round(point).orElse(null);
         if (round == null) {
-            return List.of(words.message("undecided.quorum") + " "
-                    + words.count("rule.unopened", point.present(), point.needed()));
+            return List.of(formatter.message("undecided.quorum") + " "
+                    + formatter.count("rule.unopened", point.present(), point.needed()));
         }
         List<String> lines = new ArrayList<>();
-        lines.add(new DecisionText(round, words).write());
-        lines.addAll(new VoteStatements(sources, round, words).write());
+        lines.add(new DecisionText(round, formatter).write());
+        lines.addAll(new VoteStatements(sources, round, formatter).write());
         return lines;
     }
 }

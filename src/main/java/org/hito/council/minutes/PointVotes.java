@@ -26,19 +26,19 @@ final class PointVotes {
 
     private final MinutesSources sources;
     private final AgendaPoint point;
-    private final MinutesFormatter words;
+    private final MinutesFormatter formatter;
 
-    PointVotes(MinutesSources sources, AgendaPoint point, MinutesFormatter words) {
+    PointVotes(MinutesSources sources, AgendaPoint point, MinutesFormatter formatter) {
         this.sources = sources;
         this.point = point;
-        this.words = words;
+        this.formatter = formatter;
     }
 
     Part counted(Round voted) {
         Tally tally = voted.tally();
         ChoiceCount marked = voted.choice();
         if (remainsSealed(voted)) {
-            return part(voted, List.of(), List.of(words.message("secret.destroyed")));
+            return part(voted, List.of(), List.of(formatter.message("secret.destroyed")));
         }
         Choice choice = voted.item().choice();
         List<Fact> counts = marked == null
@@ -48,20 +48,20 @@ final class PointVotes {
                 : Stream.concat(marks(marked), Stream.of(fact(Vote.ABSTAIN, choice, tally)))
                         .toList();
         List<Fact> facts = new ArrayList<>(counts);
-        Voters voters = new Voters(sources, voted, words);
-        for (Voters.Missing why : List.of(Voters.Missing.NOT_CAST, Voters.Missing.ABSENT, Voters.Missing.VACANT)) {
+        MinutesVoterNames minutesVoterNames = new MinutesVoterNames(sources, voted, formatter);
+        for (MinutesVoterNames.Missing why : List.of(MinutesVoterNames.Missing.NOT_CAST, MinutesVoterNames.Missing.ABSENT, MinutesVoterNames.Missing.VACANT)) {
             int seats = (int) voted.roll().stream()
-                    .filter(it -> it.mayVote() && !it.voted() && voters.missing(it) == why)
+                    .filter(it -> it.mayVote() && !it.voted() && minutesVoterNames.missing(it) == why)
                     .count();
-            if (seats > 0 || why == Voters.Missing.NOT_CAST) {
-                facts.add(new Fact(words.message("vote." + why), SessionMinutes.number(seats)));
+            if (seats > 0 || why == MinutesVoterNames.Missing.NOT_CAST) {
+                facts.add(new Fact(formatter.message("vote." + why), SessionMinutes.number(seats)));
             }
         }
         return part(
                 voted,
                 facts,
                 voted.secretGrounds().stream()
-                        .map(it -> words.message("secret.grounds", MinutesFormatter.line(it)))
+                        .map(it -> formatter.message("secret.grounds", MinutesFormatter.line(it)))
                         .toList());
     }
 
@@ -74,14 +74,14 @@ final class PointVotes {
         Choice choice = voted.item().choice();
         return new Part(
                 3,
-                words.message("votes"),
+                formatter.message("votes"),
                 facts,
                 sentences,
-                words.table(
+                formatter.table(
                         voted.roll().stream()
                                 .map(seat -> List.of(
                                         seat.institution(),
-                                        new Voters(sources, voted, words).name(seat),
+                                        new MinutesVoterNames(sources, voted, formatter).name(seat),
                                         vote(voted, seat, choice),
                                         reasons(seat)))
                                 .toList(),
@@ -93,7 +93,7 @@ final class PointVotes {
 
     /** Marking no option in an election is a blank vote, which is not the same as an abstention in Colombia. */
     private String label(Vote vote, @Nullable Choice choice) {
-        return words.message(vote == Vote.ABSTAIN && choice != null ? "vote.BLANK" : "vote." + vote);
+        return formatter.message(vote == Vote.ABSTAIN && choice != null ? "vote.BLANK" : "vote." + vote);
     }
 
     private Fact fact(Vote vote, @Nullable Choice choice, Tally tally) {
@@ -104,7 +104,7 @@ final class PointVotes {
         return IntStream.rangeClosed(1, count.result().votes().size())
                 .mapToObj(it -> new Fact(
                         count.withdrawn().contains(it)
-                                ? words.message(
+                                ? formatter.message(
                                         "withdrawn", count.choice().option(it).name())
                                 : count.choice().option(it).name(),
                         SessionMinutes.number(count.result().votes().get(it - 1))));
@@ -113,16 +113,16 @@ final class PointVotes {
     private String vote(Round voted, RollSeat seat, @Nullable Choice choice) {
         Ballot ballot = seat.counted();
         if (ballot != null) {
-            String said = choice == null || ballot.chosen().isEmpty()
+            String choiceText = choice == null || ballot.chosen().isEmpty()
                     ? label(ballot.vote(), choice)
                     : choice.named(ballot.chosen());
             return sources.phoned(voted, seat)
-                    .map(it -> words.message("by-phone", said, words.name(it.writtenBy()), words.moment(it.at())))
+                    .map(it -> formatter.message("by-phone", choiceText, formatter.name(it.writtenBy()), formatter.moment(it.at())))
                     .orElseGet(() -> ballot.way() == Way.SILENCE
-                            ? words.message("by-silence", said)
-                            : hand(seat).isPresent() ? words.message("by-hand", said) : said);
+                            ? formatter.message("by-silence", choiceText)
+                            : hand(seat).isPresent() ? formatter.message("by-hand", choiceText) : choiceText);
         }
-        return words.message("vote." + (seat.voted() ? "SECRET" : new Voters(sources, voted, words).missing(seat)));
+        return formatter.message("vote." + (seat.voted() ? "SECRET" : new MinutesVoterNames(sources, voted, formatter).missing(seat)));
     }
 
     private String reasons(RollSeat seat) {
@@ -140,16 +140,16 @@ final class PointVotes {
     /** Lists who recorded each shown hand, and any objection by the member. */
     Optional<Part> hands(Round voted) {
         List<String> lines = point.hands().stream()
-                .map(it -> words.message(
+                .map(it -> formatter.message(
                                 "hand",
                                 institution(it),
                                 describeHand(it, voted),
-                                words.name(it.recordedBy()),
-                                words.hour(it.at()))
+                                formatter.name(it.recordedBy()),
+                                formatter.hour(it.at()))
                         + objection(it)
                         + replaced(it, voted))
                 .toList();
-        return lines.isEmpty() ? Optional.empty() : Optional.of(words.part("hands", lines));
+        return lines.isEmpty() ? Optional.empty() : Optional.of(formatter.part("hands", lines));
     }
 
     /** Describes what a hand voted for; several options are read from its ballot. */
@@ -157,7 +157,7 @@ final class PointVotes {
         Choice choice =
                 Objects.requireNonNull(sources.items().get(point.item())).choice();
         if (choice == null) {
-            return words.message("vote." + hand.vote());
+            return formatter.message("vote." + hand.vote());
         }
         return hand.option() != null
                 ? choice.option(hand.option()).name()
@@ -175,7 +175,7 @@ final class PointVotes {
                 .filter(it -> it.seat().equals(hand.seat()))
                 .map(SessionSeat::institution)
                 .findFirst()
-                .orElse(words.message("nobody"));
+                .orElse(formatter.message("nobody"));
     }
 
     /** Returns a note if the member later voted on a device, which is the vote that counts. */
@@ -185,16 +185,16 @@ final class PointVotes {
                         .flatMap(it -> Stream.ofNullable(it.counted()))
                         .allMatch(hand::stands)
                 ? ""
-                : " " + words.message("hand.replaced");
+                : " " + formatter.message("hand.replaced");
     }
 
     private String objection(ShownHand hand) {
         return hand.objection() == null || hand.objectedAt() == null
                 ? ""
                 : " "
-                        + words.message(
+                        + formatter.message(
                                 "hand.objection",
-                                words.hour(hand.objectedAt()),
+                                formatter.hour(hand.objectedAt()),
                                 MinutesFormatter.line(hand.objection()));
     }
 }

@@ -21,13 +21,13 @@ final class QuorumText {
     private final MinutesSources sources;
     private final Session session;
     private final Instant began;
-    private final MinutesFormatter words;
+    private final MinutesFormatter formatter;
 
-    QuorumText(MinutesSources sources, MinutesFormatter words) {
+    QuorumText(MinutesSources sources, MinutesFormatter formatter) {
         this.sources = sources;
         this.session = sources.session();
         this.began = Objects.requireNonNull(session.started());
-        this.words = words;
+        this.formatter = formatter;
     }
 
     Part write() {
@@ -38,18 +38,18 @@ final class QuorumText {
             lines.addAll(changes());
         }
         if (session.mode() == SessionMode.REMOTE || stays().anyMatch(AttendancePeriod::remote)) {
-            String identity = words.message("remote.identity");
+            String identity = formatter.message("remote.identity");
             lines.add(
                     advisory
                             ? identity
-                            : words.message(lasted() ? "remote.quorum" : "remote.no-quorum") + " " + identity);
+                            : formatter.message(lasted() ? "remote.quorum" : "remote.no-quorum") + " " + identity);
         }
-        return words.section(advisory ? "roll-call" : "quorum", lines).as(MinutesText.Section.QUORUM);
+        return formatter.section(advisory ? "roll-call" : "quorum", lines).as(MinutesText.Section.QUORUM);
     }
 
     private String rollCall() {
         List<SessionSeat> seats = session.seats();
-        return words.count(
+        return formatter.count(
                 "quorum.advisory",
                 (int) seats.stream()
                         .filter(it -> !it.attendancePeriods().isEmpty())
@@ -61,25 +61,25 @@ final class QuorumText {
     }
 
     private String opening() {
-        String counted = words.count("quorum.opening", presentAt(began), membersAt(began), neededAt(began)) + " ";
+        String counted = formatter.count("quorum.opening", presentAt(began), membersAt(began), neededAt(began)) + " ";
         if (presentAt(began) >= neededAt(began)) {
-            return counted + words.message("quorum.verified");
+            return counted + formatter.message("quorum.verified");
         }
         return counted
                 + Stream.concat(stays().map(AttendancePeriod::from), sources.members().keySet().stream())
                         .sorted()
                         .filter(it -> presentAt(it) >= neededAt(it))
                         .findFirst()
-                        .map(it -> words.message("quorum.later", words.hour(it)))
-                        .orElseGet(() -> words.message("quorum.never"));
+                        .map(it -> formatter.message("quorum.later", formatter.hour(it)))
+                        .orElseGet(() -> formatter.message("quorum.never"));
     }
 
     /** One sentence each time a seat was filled or vacated. */
     private List<String> changes() {
         return sources.members().tailMap(began, false).keySet().stream()
                 .filter(it -> membersAt(it) != membersAt(it.minusNanos(1)))
-                .map(it -> words.message(
-                        "quorum.changed", words.hour(it), words.spelled(membersAt(it)), words.spelled(neededAt(it))))
+                .map(it -> formatter.message(
+                        "quorum.changed", formatter.hour(it), formatter.spelled(membersAt(it)), formatter.spelled(neededAt(it))))
                 .toList();
     }
 

@@ -46,12 +46,12 @@ public class ReportActionItem {
     }
 
     @Transactional
-    public void execute(UUID id, boolean done, String told) {
+    public void execute(UUID id, boolean done, String report) {
         ActionItem task = table.lock(id);
         permission(task).require();
         AgreedStatus status = done ? AgreedStatus.DONE : AgreedStatus.NOT_DONE;
         Instant now = clock.instant();
-        table.settle(id, status, new ActionItem.Outcome(told, currentUser.person(), now));
-        auditLog.reported(task, status, told, now);
+        table.settle(id, status, new ActionItem.Outcome(report, currentUser.person(), now));
+        auditLog.reported(task, status, report, now);
     }
 }

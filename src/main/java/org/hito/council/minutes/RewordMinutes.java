@@ -14,10 +14,10 @@ import org.springframework.transaction.annotation.Transactional;
 class RewordMinutes {
 
     private final MinutesTable table;
-    private final CanonicalText canonical;
+    private final CanonicalMinutesText canonical;
     private final MinutesAuditWriter auditLog;
 
-    RewordMinutes(MinutesTable table, CanonicalText canonical, MinutesAuditWriter auditLog) {
+    RewordMinutes(MinutesTable table, CanonicalMinutesText canonical, MinutesAuditWriter auditLog) {
         this.table = table;
         this.canonical = canonical;
         this.auditLog = auditLog;
@@ -26,14 +26,14 @@ class RewordMinutes {
     /**
      * @param minutes locked
      * @param change the kind of change; its audit entry contains the digest
-     * @param told further data for the audit entry
+     * @param details further data for the audit entry
      */
     @Transactional(propagation = Propagation.MANDATORY)
     public void execute(
-            Minutes minutes, CanonicalText.Bilingual text, Change change, Map<String, @Nullable Object> told) {
+            Minutes minutes, CanonicalMinutesText.Bilingual text, Change change, Map<String, @Nullable Object> details) {
         String digest = canonical.digest(text.es());
         table.reword(minutes.id(), text, digest);
-        auditLog.reworded(minutes, change, told, digest, canonical.digest(text.en()));
+        auditLog.reworded(minutes, change, details, digest, canonical.digest(text.en()));
     }
 
     /** The kind of change to the text of a draft. */

@@ -19,30 +19,30 @@ final class SessionMinutes {
     private final Session session;
     private final Instant began;
     private final Instant ended;
-    private final MinutesFormatter words;
+    private final MinutesFormatter formatter;
 
-    SessionMinutes(MinutesSources sources, MinutesFormatter words) {
+    SessionMinutes(MinutesSources sources, MinutesFormatter formatter) {
         this.sources = sources;
         this.session = sources.session();
         this.began = Objects.requireNonNull(session.started());
         this.ended = Objects.requireNonNullElse(session.ended(), began);
-        this.words = words;
+        this.formatter = formatter;
     }
 
     MinutesText write(int number) {
-        VotingLog log = new VotingLog(sources, words);
+        VotingLog log = new VotingLog(sources, formatter);
         List<Part> parts = new ArrayList<>();
         parts.add(header());
-        parts.addAll(new AttendanceText(sources, words).write());
-        parts.add(new QuorumText(sources, words).write());
+        parts.addAll(new AttendanceText(sources, formatter).write());
+        parts.add(new QuorumText(sources, formatter).write());
         parts.add(agenda());
-        session.agenda().forEach(it -> parts.addAll(new PointMinutes(sources, it, words).write()));
-        parts.add(FollowUpSection.ofConditions(sources, words));
+        session.agenda().forEach(it -> parts.addAll(new PointMinutes(sources, it, formatter).write()));
+        parts.add(FollowUpSection.ofConditions(sources, formatter));
         parts.add(statements());
         parts.add(close());
         parts.add(log.listing());
         return new MinutesText(
-                words.message("title", number(number)),
+                formatter.message("title", number(number)),
                 sources.body().nameAt(sources.session().ended()),
                 parts,
                 log.write());
@@ -55,23 +55,23 @@ final class SessionMinutes {
 
     private Part header() {
         SessionType type = session.formalities().type();
-        String convened = words.message(
+        String convened = formatter.message(
                 session.secondCall() ? "convened.second" : "convened.first",
-                words.name(session.convenedBy()),
-                words.day(session.convenedAt()),
-                words.moment(session.planned()));
+                formatter.name(session.convenedBy()),
+                formatter.day(session.convenedAt()),
+                formatter.moment(session.planned()));
         return new Part(
                 2,
-                type == null ? words.message("session") : words.constant(type),
+                type == null ? formatter.message("session") : formatter.constant(type),
                 List.of(
-                        words.fact("date", words.message("from-to", words.day(began), words.hour(began), endTime())),
-                        words.fact("place", words.message("place." + mode(), MinutesFormatter.line(session.place()))),
-                        words.fact(
+                        formatter.fact("date", formatter.message("from-to", formatter.day(began), formatter.hour(began), endTime())),
+                        formatter.fact("place", formatter.message("place." + mode(), MinutesFormatter.line(session.place()))),
+                        formatter.fact(
                                 "convened",
-                                startedEarly() ? convened + " " + words.message("convened.early") : convened),
-                        words.fact(
+                                startedEarly() ? convened + " " + formatter.message("convened.early") : convened),
+                        formatter.fact(
                                 "notice",
-                                MinutesFormatter.sentence(sources.own().notice(session.notice(), words.locale())))),
+                                MinutesFormatter.sentence(sources.own().notice(session.notice(), formatter.locale())))),
                 List.of(),
                 null);
     }
@@ -91,37 +91,37 @@ final class SessionMinutes {
     }
 
     private String endTime() {
-        return words.day(began).equals(words.day(ended))
-                ? words.hour(ended)
-                : words.message("hour-of-day", words.hour(ended), words.day(ended));
+        return formatter.day(began).equals(formatter.day(ended))
+                ? formatter.hour(ended)
+                : formatter.message("hour-of-day", formatter.hour(ended), formatter.day(ended));
     }
 
     private Part agenda() {
         List<String> lines = new ArrayList<>();
-        lines.add(words.message(session.formalities().agendaApproved() ? "agenda.approved" : "agenda.listed"));
+        lines.add(formatter.message(session.formalities().agendaApproved() ? "agenda.approved" : "agenda.listed"));
         session.agenda()
-                .forEach(it -> lines.add(words.message("agenda.entry", number(it.number()), sources.title(it, words))));
-        return words.section("agenda", lines);
+                .forEach(it -> lines.add(formatter.message("agenda.entry", number(it.number()), sources.title(it, formatter))));
+        return formatter.section("agenda", lines);
     }
 
     private Part statements() {
         List<String> lines = session.remarks().stream().map(this::statement).toList();
-        return words.section("remarks", lines.isEmpty() ? List.of(words.message("remarks.none")) : lines);
+        return formatter.section("remarks", lines.isEmpty() ? List.of(formatter.message("remarks.none")) : lines);
     }
 
     private String statement(SessionRemark remark) {
-        return words.message(
+        return formatter.message(
                 remark.speaker().equals(remark.by()) ? "statement" : "statement.typed",
-                words.name(remark.speaker()),
-                MinutesFormatter.sentence(sources.own().remark(remark, words::name, words.locale())),
-                words.name(remark.by()));
+                formatter.name(remark.speaker()),
+                MinutesFormatter.sentence(sources.own().remark(remark, formatter::name, formatter.locale())),
+                formatter.name(remark.by()));
     }
 
     private Part close() {
         boolean complete = session.agenda().stream().allMatch(it -> it.status() == AgendaStatus.DECIDED);
-        return words.section(
+        return formatter.section(
                 "end",
-                List.of(words.message(
-                        complete ? "end.complete" : "end.incomplete", words.hour(ended), words.day(ended))));
+                List.of(formatter.message(
+                        complete ? "end.complete" : "end.incomplete", formatter.hour(ended), formatter.day(ended))));
     }
 }

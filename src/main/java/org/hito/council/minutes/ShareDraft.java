@@ -32,7 +32,7 @@ import org.springframework.core.annotation.Order;
         errors = CommandRoute.Errors.ALL)
 class ShareDraft implements InputCommand<MinutesContext, CommentPeriodRequest, DraftId> {
 
-    private final MinutesDraftService desk;
+    private final MinutesDraftService draftService;
     private final CommentTable table;
     private final DraftReaders readers;
     private final DraftAuditWriter auditLog;
@@ -43,7 +43,7 @@ class ShareDraft implements InputCommand<MinutesContext, CommentPeriodRequest, D
     private final Clock clock;
 
     ShareDraft(
-            MinutesDraftService desk,
+            MinutesDraftService draftService,
             CommentTable table,
             DraftReaders readers,
             DraftAuditWriter auditLog,
@@ -52,7 +52,7 @@ class ShareDraft implements InputCommand<MinutesContext, CommentPeriodRequest, D
             CommunityCalendar calendar,
             CurrentUser currentUser,
             Clock clock) {
-        this.desk = desk;
+        this.draftService = draftService;
         this.table = table;
         this.readers = readers;
         this.auditLog = auditLog;
@@ -70,7 +70,7 @@ class ShareDraft implements InputCommand<MinutesContext, CommentPeriodRequest, D
 
     @Override
     public Permission precondition(MinutesContext context) {
-        return desk.editable(context);
+        return draftService.editable(context);
     }
 
     @Override

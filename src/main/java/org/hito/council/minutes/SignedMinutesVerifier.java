@@ -22,7 +22,7 @@ class SignedMinutesVerifier {
     }
 
     /** Returns true if the hash matches, or if no hash was logged. */
-    boolean intact(Minutes minutes, String language, byte[] paper) {
+    boolean intact(Minutes minutes, String language, byte[] pdfBytes) {
         return history.find(
                         AuditStream.body(minutes.body()),
                         MinutesAuditWriter.CLOSED,
@@ -30,7 +30,7 @@ class SignedMinutesVerifier {
                         minutes.id().toString())
                 .flatMap(it -> Optional.ofNullable(it.data()))
                 .flatMap(it -> Optional.ofNullable(it.get(FIELDS.getOrDefault(language, ""))))
-                .map(Sha256.hex(paper)::equals)
+                .map(Sha256.hex(pdfBytes)::equals)
                 .orElse(true);
     }
 }

@@ -27,14 +27,14 @@ final class VoteStatements {
 
     private final MinutesSources sources;
     private final Round round;
-    private final Voters voters;
-    private final MinutesFormatter words;
+    private final MinutesVoterNames minutesVoterNames;
+    private final MinutesFormatter formatter;
 
-    VoteStatements(MinutesSources sources, Round round, MinutesFormatter words) {
+    VoteStatements(MinutesSources sources, Round round, MinutesFormatter formatter) {
         this.sources = sources;
         this.round = round;
-        this.voters = new Voters(sources, round, words);
-        this.words = words;
+        this.minutesVoterNames = new MinutesVoterNames(sources, round, formatter);
+        this.formatter = formatter;
     }
 
     List<String> write() {
@@ -80,17 +80,17 @@ final class VoteStatements {
                 ? Stream.empty()
                 : named(
                         sources.written() ? "voted.not" : "voted.not.present",
-                        it -> !it.voted() && voters.missing(it) == Voters.Missing.NOT_CAST,
+                        it -> !it.voted() && minutesVoterNames.missing(it) == MinutesVoterNames.Missing.NOT_CAST,
                         "");
     }
 
     private Stream<String> seatChange(RollSeat seat) {
         if (seat.vacated()) {
-            return Stream.of(words.message("seat.vacated", seat.institution()));
+            return Stream.of(formatter.message("seat.vacated", seat.institution()));
         }
         return Stream.ofNullable(seat.predecessor())
                 .map(it ->
-                        words.message("seat.replaced", seat.institution(), words.name(it), words.name(seat.holder())));
+                        formatter.message("seat.replaced", seat.institution(), formatter.name(it), formatter.name(seat.holder())));
     }
 
     private Stream<String> conflicts(RollSeat seat) {
@@ -101,15 +101,15 @@ final class VoteStatements {
 
     private String recusal(RollSeat seat, RollSeat.Recusal recusal) {
         List<String> sentences = new ArrayList<>();
-        sentences.add(words.message("recused." + recusal.kind(), voters.name(seat), seat.institution()));
+        sentences.add(formatter.message("recused." + recusal.kind(), minutesVoterNames.name(seat), seat.institution()));
         if (recusal.grounds() != null
                 && seat.claims().stream().noneMatch(it -> it.grounds().equals(recusal.grounds()))) {
-            sentences.add(words.message("grounds", words.quote(recusal.grounds())));
+            sentences.add(formatter.message("grounds", formatter.quote(recusal.grounds())));
         }
-        voters.attendingSubstitute(seat)
-                .ifPresent(it -> sentences.add(words.message("recused.substitute", words.name(it))));
+        minutesVoterNames.attendingSubstitute(seat)
+                .ifPresent(it -> sentences.add(formatter.message("recused.substitute", formatter.name(it))));
         if (seat.hasCast()) {
-            sentences.add(words.message("recusal.withdrawn"));
+            sentences.add(formatter.message("recusal.withdrawn"));
         }
         return String.join(" ", sentences);
     }
@@ -117,14 +117,14 @@ final class VoteStatements {
     private String claim(RollSeat seat, RecusalClaim claim) {
         RecusalClaim.Ruling ruling = claim.ruling();
         String result = ruling == null
-                ? words.message("claim.pending")
-                : words.message(
+                ? formatter.message("claim.pending")
+                : formatter.message(
                         ruling.upheld() ? "claim.upheld" : "claim.dismissed",
-                        words.name(ruling.by()),
+                        formatter.name(ruling.by()),
                         MinutesFormatter.sentence(ruling.reasons()));
-        return words.message(
+        return formatter.message(
                         "claim",
-                        words.name(claim.claimedBy()),
+                        formatter.name(claim.claimedBy()),
                         seat.institution(),
                         MinutesFormatter.sentence(claim.grounds()))
                 + " " + result;
@@ -133,8 +133,8 @@ final class VoteStatements {
     private Stream<String> objections() {
         Stream<String> toConsent = sources.steps().getOrDefault(round.id(), List.of()).stream()
                 .filter(Step::objects)
-                .map(it -> words.message(
-                        "objected", words.hour(it.at()), words.name(it.by()), Objects.toString(it.institution(), "")));
+                .map(it -> formatter.message(
+                        "objected", formatter.hour(it.at()), formatter.name(it.by()), Objects.toString(it.institution(), "")));
         Stream<String> toHands = sources.session().agenda().stream()
                 .filter(it -> round.id().equals(it.round()))
                 .flatMap(it -> it.hands().stream())
@@ -154,7 +154,7 @@ final class VoteStatements {
                 .flatMap(it -> Stream.ofNullable(it.grounds()))
                 .distinct()
                 .flatMap(grounds ->
-                        named("reasons", cast(dissents.and(it -> grounds.equals(it.grounds()))), words.quote(grounds)));
+                        named("reasons", cast(dissents.and(it -> grounds.equals(it.grounds()))), formatter.quote(grounds)));
     }
 
     private Stream<String> conditionsNotAdopted() {
@@ -165,7 +165,7 @@ final class VoteStatements {
             return Stream.ofNullable(round.secretVotes())
                     .flatMap(List::stream)
                     .flatMap(it -> it.conditions().stream())
-                    .map(it -> words.message("proposed.secret", describe(it)))
+                    .map(it -> formatter.message("proposed.secret", describe(it)))
                     .distinct()
                     .sorted();
         }
@@ -177,8 +177,8 @@ final class VoteStatements {
     }
 
     private String describe(Condition condition) {
-        return words.message(
-                "proposed.condition", MinutesFormatter.sentence(condition.text()), words.day(condition.due()));
+        return formatter.message(
+                "proposed.condition", MinutesFormatter.sentence(condition.text()), formatter.day(condition.due()));
     }
 
     private Stream<Ballot> ballots() {
@@ -194,11 +194,11 @@ final class VoteStatements {
         List<String> names = round.roll().stream()
                 .filter(seats)
                 .map(it -> sources.phoned(round, it).isPresent()
-                        ? words.message("phoned", voters.name(it))
-                        : voters.name(it))
+                        ? formatter.message("phoned", minutesVoterNames.name(it))
+                        : minutesVoterNames.name(it))
                 .toList();
         return names.isEmpty()
                 ? Stream.empty()
-                : Stream.of(words.message(key, names.size(), words.list(names), detail));
+                : Stream.of(formatter.message(key, names.size(), formatter.list(names), detail));
     }
 }

@@ -245,9 +245,9 @@ public class CouncilAuditWriter {
 
     private static AuditEntry withdrawn(Round round, RollSeat seat, AuditEntry entry) {
         RollSeat.Recusal recusal = seat.recusal();
-        AuditEntry told = entry.with("possible", sentences(round.sentences()))
+        AuditEntry extendedEntry = entry.with("possible", sentences(round.sentences()))
                 .with("recusedAt", recusal == null ? null : text(recusal.at()));
-        return seat.ballot() == null ? told : told.with("withdrawn", ballot(seat.ballot()));
+        return seat.ballot() == null ? extendedEntry : extendedEntry.with("withdrawn", ballot(seat.ballot()));
     }
 
     void ended(Round round, Tally tally) {

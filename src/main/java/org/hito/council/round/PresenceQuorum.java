@@ -29,13 +29,13 @@ public final class PresenceQuorum {
 
     /** Returns the tally unchanged, or undecided if it has a quorum but too few seats are present. */
     static Tally requirePresence(Tally tally, VoteCall voteCall, Collection<RollSeat> roll) {
-        int there = countPresent(roll);
-        if (!voteCall.inSession() || !tally.quorum() || there >= tally.quorumNeeded()) {
+        int presentCount = countPresent(roll);
+        if (!voteCall.inSession() || !tally.quorum() || presentCount >= tally.quorumNeeded()) {
             return tally;
         }
         return new Tally(
                 tally.seats(),
-                there,
+                presentCount,
                 tally.cast(),
                 tally.valid(),
                 tally.votes(),
@@ -46,7 +46,7 @@ public final class PresenceQuorum {
                 null,
                 false,
                 tally.prospects(),
-                List.of(RuleMessage.of("council.tally.quorum.absent", tally.quorumNeeded() - there)));
+                List.of(RuleMessage.of("council.tally.quorum.absent", tally.quorumNeeded() - presentCount)));
     }
 
     private static int countPresent(Collection<RollSeat> roll) {

@@ -11,14 +11,14 @@ import org.springframework.transaction.annotation.Transactional;
 @Component
 public class RecuseDirector {
 
-    private final RoundsOfInitiative rounds;
+    private final InitiativeRoundUpdater rounds;
     private final RoundWriter writer;
     private final RecusalFollowUp recusalFollowUp;
     private final CouncilAuditWriter auditLog;
     private final Clock clock;
 
     RecuseDirector(
-            RoundsOfInitiative rounds,
+            InitiativeRoundUpdater rounds,
             RoundWriter writer,
             RecusalFollowUp recusalFollowUp,
             CouncilAuditWriter auditLog,

@@ -339,7 +339,7 @@ public final class Round {
     }
 
     public boolean quorumIsOutOfReach() {
-        return VotesLeft.missing(this) != null;
+        return RemainingVotes.missing(this) != null;
     }
 
     boolean waitsForAllPresent() {

@@ -174,7 +174,7 @@ class RoundTable {
     }
 
     private Map<UUID, RestrictedDocuments> restrictedDocumentsToday(Collection<UUID> initiatives, UUID person) {
-        Map<UUID, List<RestrictedDocuments.SubmittedMatter>> asked = new HashMap<>();
+        Map<UUID, List<RestrictedDocuments.SubmittedMatter>> mattersByInitiative = new HashMap<>();
         jdbc.sql(
                         "SELECT i.initiative, i.submitted_at AS at, ARRAY(SELECT r.id FROM council_round r WHERE r.item = i.id) AS rounds, "
                                 + RECUSED
@@ -182,13 +182,13 @@ class RoundTable {
                 .param("person", person)
                 .param("initiatives", initiatives.toArray(UUID[]::new))
                 .query(row -> {
-                    asked.computeIfAbsent(row.getObject("initiative", UUID.class), it -> new ArrayList<>())
+                    mattersByInitiative.computeIfAbsent(row.getObject("initiative", UUID.class), it -> new ArrayList<>())
                             .add(new RestrictedDocuments.SubmittedMatter(
                                     row.getTimestamp("at").toInstant(), row.getBoolean("recused"), Set.of((UUID[])
                                             row.getArray("rounds").getArray())));
                 });
         Map<UUID, RestrictedDocuments> closed = new HashMap<>();
-        asked.forEach((initiative, items) -> closed.put(initiative, new RestrictedDocuments(List.copyOf(items))));
+        mattersByInitiative.forEach((initiative, items) -> closed.put(initiative, new RestrictedDocuments(List.copyOf(items))));
         return closed;
     }
 

@@ -34,7 +34,7 @@ class SealedVotes {
     }
 
     /** Replaces the seat's previous ballot without leaving a trace. */
-    public void put(UUID round, UUID seat, String said) {
+    public void put(UUID round, UUID seat, String plaintext) {
         Idempotency.inputIsSecret();
         BallotCipher ballotCipher = keys.of(round).orElseGet(() -> begin(round));
         String handle = ballotCipher.handle(seat);
@@ -43,7 +43,7 @@ class SealedVotes {
                         INSERT INTO council_sealed_vote (handle, round, content) VALUES (?, ?, ?)
                         ON CONFLICT (handle) DO UPDATE SET content = EXCLUDED.content
                         """)
-                .params(handle, round, ballotCipher.encrypt(handle, said))
+                .params(handle, round, ballotCipher.encrypt(handle, plaintext))
                 .update();
     }
 

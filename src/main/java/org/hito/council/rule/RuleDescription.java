@@ -11,46 +11,46 @@ final class RuleDescription {
     private RuleDescription() {}
 
     static List<RuleMessage> of(CouncilRule rule) {
-        List<RuleMessage> words = new ArrayList<>();
-        words.add(quorum("council.rule.quorum", rule, rule.quorum()));
+        List<RuleMessage> ruleMessages = new ArrayList<>();
+        ruleMessages.add(quorum("council.rule.quorum", rule, rule.quorum()));
         if (rule.writtenByAll()) {
-            words.add(RuleMessage.of("council.rule.written-by-all"));
+            ruleMessages.add(RuleMessage.of("council.rule.written-by-all"));
         }
         VoteRequirement second = rule.secondCallQuorum();
         if (second != null) {
-            words.add(quorum("council.rule.second-call", rule, second));
+            ruleMessages.add(quorum("council.rule.second-call", rule, second));
         }
-        words.add(threshold(rule));
-        words.add(RuleMessage.of("council.rule.order"));
+        ruleMessages.add(threshold(rule));
+        ruleMessages.add(RuleMessage.of("council.rule.order"));
         if (rule.minimumApprovals() > 0) {
-            words.add(RuleMessage.of("council.rule.minimum-approvals", rule.minimumApprovals()));
+            ruleMessages.add(RuleMessage.of("council.rule.minimum-approvals", rule.minimumApprovals()));
         }
         Integer rejections = rule.maximumRejections();
         if (rejections != null) {
-            words.add(RuleMessage.of("council.rule.maximum-rejections", rejections));
+            ruleMessages.add(RuleMessage.of("council.rule.maximum-rejections", rejections));
         }
-        words.add(RuleMessage.of(
+        ruleMessages.add(RuleMessage.of(
                 rule.tieBreakByChair() ? "council.rule.tie-break.chair" : "council.rule.tie-break.none"));
-        words.add(RuleMessage.of(rule.substitutes() ? "council.rule.substitutes" : "council.rule.in-person"));
-        words.add(RuleMessage.of("council.rule.shown." + rule.ballotsShown()));
-        words.add(RuleMessage.of(OPEN, rule.workingDaysOpen()));
+        ruleMessages.add(RuleMessage.of(rule.substitutes() ? "council.rule.substitutes" : "council.rule.in-person"));
+        ruleMessages.add(RuleMessage.of("council.rule.shown." + rule.ballotsShown()));
+        ruleMessages.add(RuleMessage.of(OPEN, rule.workingDaysOpen()));
         if (rule.waitForAllPresent()) {
-            words.add(RuleMessage.of("council.rule.wait-for-all-present"));
+            ruleMessages.add(RuleMessage.of("council.rule.wait-for-all-present"));
         }
-        words.add(RuleMessage.of("council.rule.notice", rule.noticeDays()));
+        ruleMessages.add(RuleMessage.of("council.rule.notice", rule.noticeDays()));
         if (rule.shortNotice()) {
-            words.add(RuleMessage.of("council.rule.short-notice"));
+            ruleMessages.add(RuleMessage.of("council.rule.short-notice"));
         }
         if (rule.choicesInWriting()) {
-            words.add(RuleMessage.of("council.rule.choices-in-writing"));
+            ruleMessages.add(RuleMessage.of("council.rule.choices-in-writing"));
         }
         if (rule.secretBallot()) {
-            words.add(RuleMessage.of("council.rule.secret-ballot"));
+            ruleMessages.add(RuleMessage.of("council.rule.secret-ballot"));
         }
-        words.add(RuleMessage.of("council.rule.conditions-by." + rule.conditionsBy()));
-        words.add(RuleMessage.of("council.rule.pack." + rule.pack() + (rule.adapted() ? ".adapted" : "")));
-        words.add(RuleMessage.of("council.rule.no-law"));
-        return words;
+        ruleMessages.add(RuleMessage.of("council.rule.conditions-by." + rule.conditionsBy()));
+        ruleMessages.add(RuleMessage.of("council.rule.pack." + rule.pack() + (rule.adapted() ? ".adapted" : "")));
+        ruleMessages.add(RuleMessage.of("council.rule.no-law"));
+        return ruleMessages;
     }
 
     /** A secret vote never closes early before all have voted, so its description differs. */

@@ -52,11 +52,11 @@ public class AddRemark implements InputCommand<SessionContext, SessionTextReques
 
     @Override
     public Permission permission(SessionContext context) {
-        SessionRoles standing = context.standing();
+        SessionRoles sessionRoles = context.standing();
         boolean present = context.session().seats().stream()
-                .anyMatch(it -> it.present() && standing.person().equals(it.person()));
+                .anyMatch(it -> it.present() && sessionRoles.person().equals(it.person()));
         return Permission.granted()
-                .unless(!present && !standing.runs(), () -> new NotAllowed("problem.not-at-the-session"));
+                .unless(!present && !sessionRoles.runs(), () -> new NotAllowed("problem.not-at-the-session"));
     }
 
     @Override

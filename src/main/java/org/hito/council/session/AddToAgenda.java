@@ -90,9 +90,9 @@ class AddToAgenda implements InputCommand<SessionContext, AgendaPointRequest, No
         UUID id = session.id();
         Body body = bodies.get(session.body());
         noticePeriod.enforce(body.rule(), session.planned(), context.standing().chairs(), urgency);
-        List<UUID> asked = points.submitMinutesApprovals(session.body(), session.secretary(), items);
-        List<Item> waiting = points.waiting(session.body(), asked);
-        points.postpone(asked, id, session.planned(), session.place());
+        List<UUID> itemIds = points.submitMinutesApprovals(session.body(), session.secretary(), items);
+        List<Item> waiting = points.waiting(session.body(), itemIds);
+        points.postpone(itemIds, id, session.planned(), session.place());
         List<AgendaBuilder.Entry> all = Stream.concat(
                         AgendaBuilder.entries(waiting).stream(),
                         points.added(session.body(), session.secretary(), others).stream())
@@ -118,7 +118,7 @@ class AddToAgenda implements InputCommand<SessionContext, AgendaPointRequest, No
                 Boolean.TRUE.equals(input.heard()),
                 false,
                 false,
-                SlotFields.presenter("presenter", input.presenter(), check),
-                SlotFields.minutes("minutes", input.minutes(), check));
+                AgendaSlotValidator.presenter("presenter", input.presenter(), check),
+                AgendaSlotValidator.minutes("minutes", input.minutes(), check));
     }
 }

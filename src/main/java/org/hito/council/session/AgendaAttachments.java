@@ -2,7 +2,7 @@ package org.hito.council.session;
 
 import java.util.UUID;
 import org.hito.council.item.ItemDocument;
-import org.hito.council.round.AgendaItems;
+import org.hito.council.round.AgendaVoteTransfers;
 import org.hito.council.round.RoundAccess;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
@@ -19,19 +19,19 @@ public class AgendaAttachments {
 
     private final SessionAccess access;
     private final SessionAuditWriter auditLog;
-    private final AgendaDocumentTable papers;
-    private final AgendaItems items;
+    private final AgendaDocumentTable documentTable;
+    private final AgendaVoteTransfers items;
     private final RoundAccess rounds;
 
     AgendaAttachments(
             SessionAccess access,
             SessionAuditWriter auditLog,
-            AgendaDocumentTable papers,
-            AgendaItems items,
+            AgendaDocumentTable documentTable,
+            AgendaVoteTransfers items,
             RoundAccess rounds) {
         this.access = access;
         this.auditLog = auditLog;
-        this.papers = papers;
+        this.documentTable = documentTable;
         this.items = items;
         this.rounds = rounds;
     }
@@ -46,26 +46,26 @@ public class AgendaAttachments {
         PointContext context = access.lockContext(id).point(number);
         permission(context).require();
         AgendaPoint point = context.point();
-        AgendaDocument paper = papers.add(point.item(), fileName, content);
-        items.addDocument(point.item(), new ItemDocument(paper.name(), href(id, paper), paper.sha256()));
-        auditLog.document(context.session(), point, paper, "council.paper-added");
+        AgendaDocument document = documentTable.add(point.item(), fileName, content);
+        items.addDocument(point.item(), new ItemDocument(document.name(), href(id, document), document.sha256()));
+        auditLog.document(context.session(), point, document, "council.paper-added");
     }
 
     /** Returns a file of a session that the current user sees, unless a conflict of interest hides it. */
-    public AgendaDocument readable(Session session, UUID paperId) {
-        AgendaDocument paper = of(session, paperId);
-        rounds.requireDocumentAccess(paper.item());
-        return paper;
+    public AgendaDocument readable(Session session, UUID documentId) {
+        AgendaDocument document = of(session, documentId);
+        rounds.requireDocumentAccess(document.item());
+        return document;
     }
 
     AgendaDocument of(Session session, UUID id) {
-        return papers.find(id)
-                .filter(paper ->
-                        session.agenda().stream().anyMatch(it -> it.item().equals(paper.item())))
+        return documentTable.find(id)
+                .filter(document ->
+                        session.agenda().stream().anyMatch(it -> it.item().equals(document.item())))
                 .orElseThrow(() -> new NotFound("problem.document-not-found"));
     }
 
-    static String href(UUID session, AgendaDocument paper) {
-        return "/sessions/" + session + "/papers/" + paper.id();
+    static String href(UUID session, AgendaDocument document) {
+        return "/sessions/" + session + "/papers/" + document.id();
     }
 }

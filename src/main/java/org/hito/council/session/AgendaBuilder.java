@@ -9,7 +9,7 @@ import org.hito.council.body.Bodies;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.Question;
-import org.hito.council.round.AgendaItems;
+import org.hito.council.round.AgendaVoteTransfers;
 import org.hito.council.round.OpenItem;
 import org.hito.council.session.ConveneSession.Plan.NewMatter;
 import org.hito.platform.StateConflict;
@@ -23,20 +23,20 @@ import org.springframework.stereotype.Component;
 @Component
 class AgendaBuilder {
 
-    private final AgendaItems items;
+    private final AgendaVoteTransfers items;
     private final AgendaProposals agendaProposals;
     private final MinutesAwaitingApproval minutesAwaitingApproval;
-    private final SessionTexts words;
+    private final SessionTexts sessionTexts;
     private final OpenItem openItem;
     private final DateFormatter dateFormatter;
     private final MessageSource texts;
     private final Bodies bodies;
 
     AgendaBuilder(
-            AgendaItems items,
+            AgendaVoteTransfers items,
             AgendaProposals agendaProposals,
             MinutesAwaitingApproval minutesAwaitingApproval,
-            SessionTexts words,
+            SessionTexts sessionTexts,
             OpenItem openItem,
             DateFormatter dateFormatter,
             MessageSource texts,
@@ -44,7 +44,7 @@ class AgendaBuilder {
         this.items = items;
         this.agendaProposals = agendaProposals;
         this.minutesAwaitingApproval = minutesAwaitingApproval;
-        this.words = words;
+        this.sessionTexts = sessionTexts;
         this.openItem = openItem;
         this.dateFormatter = dateFormatter;
         this.texts = texts;
@@ -58,7 +58,7 @@ class AgendaBuilder {
 
     /** The final agenda item, "any other business". */
     NewMatter anyOther() {
-        return new NewMatter(words.anyOther(), words.textOfAnyOther(), true, true, false, true, null, null);
+        return new NewMatter(sessionTexts.anyOther(), sessionTexts.textOfAnyOther(), true, true, false, true, null, null);
     }
 
     /** Returns those of the matters that ask to approve minutes. */

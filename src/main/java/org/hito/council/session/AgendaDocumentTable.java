@@ -50,37 +50,37 @@ public class AgendaDocumentTable {
         return jdbc.sql(COLUMNS + "WHERE id = ?").param(id).query(PAPER).optional();
     }
 
-    public FileDownload download(AgendaDocument paper) {
+    public FileDownload download(AgendaDocument document) {
         return new FileDownload(
-                paper.name(),
-                paper.mediaType(),
-                paper.sha256(),
-                StoredBytes.of(jdbc, "council_agenda_paper", paper.id()));
+                document.name(),
+                document.mediaType(),
+                document.sha256(),
+                StoredBytes.of(jdbc, "council_agenda_paper", document.id()));
     }
 
     /** Stores a file after the same file check as for evidence. */
     @Transactional(propagation = Propagation.MANDATORY)
     public AgendaDocument add(UUID item, String fileName, InputStreamSource content) {
         CheckedFile file = check.accept(fileName, content);
-        AgendaDocument paper =
+        AgendaDocument document =
                 new AgendaDocument(UUID.randomUUID(), item, file.name(), file.mediaType(), file.size(), file.sha256());
-        file.store(bytes -> insert(paper, bytes));
-        return paper;
+        file.store(bytes -> insert(document, bytes));
+        return document;
     }
 
-    private void insert(AgendaDocument paper, SqlBinaryValue content) {
+    private void insert(AgendaDocument document, SqlBinaryValue content) {
         jdbc.sql(
                         """
                         INSERT INTO council_agenda_paper (id, item, name, media_type, size, sha256, content, added_by, added_at)
                         VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)
                         """)
                 .params(
-                        paper.id(),
-                        paper.item(),
-                        paper.name(),
-                        paper.mediaType(),
-                        paper.size(),
-                        paper.sha256(),
+                        document.id(),
+                        document.item(),
+                        document.name(),
+                        document.mediaType(),
+                        document.size(),
+                        document.sha256(),
                         content,
                         currentUser.person(),
                         Timestamp.from(clock.instant()))
@@ -88,9 +88,9 @@ public class AgendaDocumentTable {
     }
 
     @Transactional(propagation = Propagation.MANDATORY)
-    public void remove(AgendaDocument paper) {
+    public void remove(AgendaDocument document) {
         jdbc.sql("DELETE FROM council_agenda_paper WHERE id = ?")
-                .param(paper.id())
+                .param(document.id())
                 .update();
     }
 }

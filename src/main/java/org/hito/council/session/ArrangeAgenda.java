@@ -21,7 +21,7 @@ import org.hito.command.InputCommand;
 import org.hito.command.None;
 import org.hito.command.Target;
 import org.hito.council.item.ItemTitles;
-import org.hito.council.round.AgendaItems;
+import org.hito.council.round.AgendaVoteTransfers;
 import org.hito.form.FieldError;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
@@ -53,14 +53,14 @@ public class ArrangeAgenda
 
     private final SessionWriter writer;
     private final SessionAuditWriter auditLog;
-    private final AgendaItems items;
+    private final AgendaVoteTransfers items;
     private final ItemTitles titles;
     private final MessageSource messages;
 
     ArrangeAgenda(
             SessionWriter writer,
             SessionAuditWriter auditLog,
-            AgendaItems items,
+            AgendaVoteTransfers items,
             ItemTitles titles,
             MessageSource messages) {
         this.writer = writer;
@@ -152,8 +152,8 @@ public class ArrangeAgenda
             }
             wanted.add(new Wanted(
                     Objects.requireNonNullElse(point.number(), 0),
-                    SlotFields.presenter(row + "presenter", point.presenter(), check),
-                    SlotFields.minutes(row + "minutes", point.minutes(), check),
+                    AgendaSlotValidator.presenter(row + "presenter", point.presenter(), check),
+                    AgendaSlotValidator.minutes(row + "minutes", point.minutes(), check),
                     point.secret()));
         }
         return wanted;

@@ -128,7 +128,7 @@ public class AttendanceCorrections {
                 .toList();
         requireSameVotes(session, after, seats);
         Officers terms = new OfficerCorrection(session, before, after, correction.replacement()).apply();
-        if (!AttendanceEvidence.keepsEarlyStart(session, before, after)) {
+        if (!AttendanceConsistencyCheck.keepsEarlyStart(session, before, after)) {
             throw new StateConflict("problem.attendance-contradicts-early-start");
         }
         writer.attend(id, List.of(after));
@@ -165,13 +165,13 @@ public class AttendanceCorrections {
                 .collect(Collectors.toMap(it -> Objects.requireNonNull(it.round()), AgendaPoint::place));
         for (Round round : rounds.all(List.copyOf(places.keySet()))) {
             int place = Objects.requireNonNull(places.get(round.id()));
-            if (!AttendanceEvidence.keepsBallot(round, seat)) {
+            if (!AttendanceConsistencyCheck.keepsBallot(round, seat)) {
                 throw new StateConflict("problem.attendance-contradicts-vote", seat.institution(), place);
             }
-            if (!AttendanceEvidence.keepsResult(round, seats)) {
+            if (!AttendanceConsistencyCheck.keepsResult(round, seats)) {
                 throw new StateConflict("problem.attendance-contradicts-quorum", place);
             }
-            if (!AttendanceEvidence.keepsFullTurnout(round)) {
+            if (!AttendanceConsistencyCheck.keepsFullTurnout(round)) {
                 throw new StateConflict("problem.attendance-contradicts-turnout", place);
             }
         }

@@ -9,7 +9,7 @@ import org.hito.command.InputCommand;
 import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.council.body.Bodies;
-import org.hito.council.round.AgendaItems;
+import org.hito.council.round.AgendaVoteTransfers;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.InAppNotifications;
@@ -35,7 +35,7 @@ public class CancelSession implements InputCommand<SessionContext, SessionTextRe
     private final SessionWriter writer;
     private final SessionProcess token;
     private final SessionAuditWriter auditLog;
-    private final AgendaItems items;
+    private final AgendaVoteTransfers items;
     private final Bodies bodies;
     private final InAppNotifications inAppNotifications;
     private final ApplicationEventPublisher events;
@@ -46,7 +46,7 @@ public class CancelSession implements InputCommand<SessionContext, SessionTextRe
             SessionWriter writer,
             SessionProcess token,
             SessionAuditWriter auditLog,
-            AgendaItems items,
+            AgendaVoteTransfers items,
             Bodies bodies,
             InAppNotifications inAppNotifications,
             ApplicationEventPublisher events,

@@ -12,7 +12,7 @@ import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
-import org.hito.council.round.AgendaItems;
+import org.hito.council.round.AgendaVoteTransfers;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.InAppNotifications;
@@ -44,7 +44,7 @@ public class CloseSession
     private final CountPoint countPoint;
     private final SessionProcess token;
     private final SessionAuditWriter auditLog;
-    private final AgendaItems items;
+    private final AgendaVoteTransfers items;
     private final InAppNotifications inAppNotifications;
     private final ApplicationEventPublisher events;
     private final CurrentUser currentUser;
@@ -58,7 +58,7 @@ public class CloseSession
             CountPoint countPoint,
             SessionProcess token,
             SessionAuditWriter auditLog,
-            AgendaItems items,
+            AgendaVoteTransfers items,
             InAppNotifications inAppNotifications,
             ApplicationEventPublisher events,
             CurrentUser currentUser,

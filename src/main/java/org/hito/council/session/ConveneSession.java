@@ -8,7 +8,7 @@ import java.util.UUID;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
 import org.hito.council.item.Item;
-import org.hito.council.round.AgendaItems;
+import org.hito.council.round.AgendaVoteTransfers;
 import org.hito.council.session.AgendaBuilder.Entry;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.StateConflict;
@@ -32,10 +32,10 @@ public class ConveneSession {
     private final SessionAuditWriter auditLog;
     private final Bodies bodies;
     private final NoticePeriod noticePeriod;
-    private final AgendaItems items;
+    private final AgendaVoteTransfers items;
     private final AgendaBuilder points;
     private final InAppNotifications inAppNotifications;
-    private final SessionTexts words;
+    private final SessionTexts sessionTexts;
     private final ApplicationEventPublisher events;
     private final CurrentUser currentUser;
     private final Clock clock;
@@ -47,10 +47,10 @@ public class ConveneSession {
             SessionAuditWriter auditLog,
             Bodies bodies,
             NoticePeriod noticePeriod,
-            AgendaItems items,
+            AgendaVoteTransfers items,
             AgendaBuilder points,
             InAppNotifications inAppNotifications,
-            SessionTexts words,
+            SessionTexts sessionTexts,
             ApplicationEventPublisher events,
             CurrentUser currentUser,
             Clock clock) {
@@ -63,7 +63,7 @@ public class ConveneSession {
         this.items = items;
         this.points = points;
         this.inAppNotifications = inAppNotifications;
-        this.words = words;
+        this.sessionTexts = sessionTexts;
         this.events = events;
         this.currentUser = currentUser;
         this.clock = clock;
@@ -175,15 +175,15 @@ public class ConveneSession {
         }
         noticePeriod.enforce(body.rule(), plan.planned(), access.chairs(body.id()), plan.urgency());
         UUID id = UUID.randomUUID();
-        List<UUID> asked = points.submitMinutesApprovals(plan.body(), plan.secretary(), plan.items());
-        List<Item> waiting = points.waiting(plan.body(), asked);
+        List<UUID> itemIds = points.submitMinutesApprovals(plan.body(), plan.secretary(), plan.items());
+        List<Item> waiting = points.waiting(plan.body(), itemIds);
         List<Item> minutes = points.minutes(waiting);
         List<Item> matters =
                 waiting.stream().filter(it -> !minutes.contains(it)).toList();
         boolean secondCall = plan.others().stream().allMatch(Plan.NewMatter::heard)
                 && !matters.isEmpty()
                 && matters.stream().allMatch(it -> items.isSecondCall(it.id()));
-        points.postpone(asked, id, plan.planned(), plan.place());
+        points.postpone(itemIds, id, plan.planned(), plan.place());
         List<Entry> agenda = agenda(plan, minutes, matters);
         Session session = session(id, plan, noticePeriod.isLate(body.rule(), plan.planned()), secondCall, agenda);
         try {
@@ -221,7 +221,7 @@ public class ConveneSession {
                 plan.secretary(),
                 plan.mode(),
                 plan.place(),
-                late ? words.lateNotice(plan.notice(), String.valueOf(plan.urgency())) : plan.notice(),
+                late ? sessionTexts.lateNotice(plan.notice(), String.valueOf(plan.urgency())) : plan.notice(),
                 secondCall,
                 currentUser.person(),
                 clock.instant(),

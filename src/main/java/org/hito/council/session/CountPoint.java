@@ -7,7 +7,7 @@ import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
-import org.hito.council.round.AgendaItems;
+import org.hito.council.round.AgendaVoteTransfers;
 import org.hito.council.round.RollSeat;
 import org.hito.council.round.Round;
 import org.hito.council.round.SessionRounds;
@@ -37,7 +37,7 @@ public class CountPoint implements ButtonCommand<PointContext, None>, SubjectLoa
     private final SessionWriter writer;
     private final SessionProcess token;
     private final SessionAuditWriter auditLog;
-    private final AgendaItems items;
+    private final AgendaVoteTransfers items;
     private final PointContext.Loader points;
 
     CountPoint(
@@ -46,7 +46,7 @@ public class CountPoint implements ButtonCommand<PointContext, None>, SubjectLoa
             SessionWriter writer,
             SessionProcess token,
             SessionAuditWriter auditLog,
-            AgendaItems items,
+            AgendaVoteTransfers items,
             PointContext.Loader points) {
         this.access = access;
         this.rounds = rounds;
@@ -59,8 +59,8 @@ public class CountPoint implements ButtonCommand<PointContext, None>, SubjectLoa
 
     @Override
     public Permission permission(PointContext context) {
-        SessionRoles standing = context.standing();
-        Round round = standing.voting();
+        SessionRoles sessionRoles = context.standing();
+        Round round = sessionRoles.voting();
         Permission voting = context.parent()
                 .organiser()
                 .and(context.open())
@@ -68,7 +68,7 @@ public class CountPoint implements ButtonCommand<PointContext, None>, SubjectLoa
                 .unless(
                         round != null && round.secret() && !complete(round),
                         () -> new StateConflict("problem.secret-votes-missing"));
-        return round == null || standing.chairs()
+        return round == null || sessionRoles.chairs()
                 ? voting
                 : voting.unless(!complete(round), () -> new NotAllowed("problem.votes-missing"))
                         .unless(

@@ -10,7 +10,7 @@ import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.None;
 import org.hito.council.body.Bodies;
-import org.hito.council.round.AgendaItems;
+import org.hito.council.round.AgendaVoteTransfers;
 import org.hito.council.round.SetDeadline;
 import org.hito.council.session.process.OpenSessionItemForm.Then;
 import org.hito.platform.CommunityCalendar;
@@ -39,7 +39,7 @@ public class LeaveOutPoint implements InputCommand<PointContext, SessionTextRequ
 
     private final SessionAccess access;
     private final SessionWriter writer;
-    private final AgendaItems items;
+    private final AgendaVoteTransfers items;
     private final SetDeadline deadline;
     private final SessionProcess token;
     private final SessionAuditWriter auditLog;
@@ -51,7 +51,7 @@ public class LeaveOutPoint implements InputCommand<PointContext, SessionTextRequ
     LeaveOutPoint(
             SessionAccess access,
             SessionWriter writer,
-            AgendaItems items,
+            AgendaVoteTransfers items,
             SetDeadline deadline,
             SessionProcess token,
             SessionAuditWriter auditLog,
@@ -131,10 +131,10 @@ public class LeaveOutPoint implements InputCommand<PointContext, SessionTextRequ
             Session session, AgendaPoint point, String grounds, boolean writtenVote, @Nullable Instant closes) {
         UUID id = session.id();
         boolean on = session.status() == SessionStatus.OPEN;
-        boolean asked = writtenVote && !point.onlyInSession();
+        boolean writtenVoteRequested = writtenVote && !point.onlyInSession();
         writer.leftOut(id, point.number(), grounds);
-        auditLog.leftOut(session, point, grounds, asked);
-        if (asked) {
+        auditLog.leftOut(session, point, grounds, writtenVoteRequested);
+        if (writtenVoteRequested) {
             items.toWrittenVote(List.of(point.item()));
             if (closes != null) {
                 deadline.ofLeftOut(point.item(), closes);

@@ -54,7 +54,7 @@ public class MoveSession implements InputCommand<SessionContext, MoveSessionRequ
     private final Bodies bodies;
     private final InAppNotifications inAppNotifications;
     private final DateFormatter dateFormatter;
-    private final SessionTexts words;
+    private final SessionTexts sessionTexts;
     private final ApplicationEventPublisher events;
     private final CommunityCalendar calendar;
 
@@ -68,7 +68,7 @@ public class MoveSession implements InputCommand<SessionContext, MoveSessionRequ
             Bodies bodies,
             InAppNotifications inAppNotifications,
             DateFormatter dateFormatter,
-            SessionTexts words,
+            SessionTexts sessionTexts,
             ApplicationEventPublisher events,
             CommunityCalendar calendar) {
         this.table = table;
@@ -80,7 +80,7 @@ public class MoveSession implements InputCommand<SessionContext, MoveSessionRequ
         this.bodies = bodies;
         this.inAppNotifications = inAppNotifications;
         this.dateFormatter = dateFormatter;
-        this.words = words;
+        this.sessionTexts = sessionTexts;
         this.events = events;
         this.calendar = calendar;
     }
@@ -171,11 +171,11 @@ public class MoveSession implements InputCommand<SessionContext, MoveSessionRequ
         context.statusIn(SessionStatus.CONVENED).require();
         Session before = context.session();
         noticePeriod.enforce(body.rule(), planned, context.standing().chairs(), urgency);
-        String notice = words.movedNotice(before.notice(), dateFormatter.moment(before.planned()));
+        String notice = sessionTexts.movedNotice(before.notice(), dateFormatter.moment(before.planned()));
         writer.moved(
                 before.id(),
                 planned,
-                noticePeriod.isLate(body.rule(), planned) ? words.lateNotice(notice, String.valueOf(urgency)) : notice);
+                noticePeriod.isLate(body.rule(), planned) ? sessionTexts.lateNotice(notice, String.valueOf(urgency)) : notice);
         token.moved(before.id(), planned);
     }
 }

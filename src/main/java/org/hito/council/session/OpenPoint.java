@@ -98,9 +98,9 @@ public class OpenPoint implements InputCommand<PointContext, SessionTextRequest,
         int number = point.number();
         rounds.mustWait(point.item());
         if (point.heard()) {
-            int there = session.sitting().size();
-            writer.openWithoutVote(id, number, there);
-            auditLog.takenUp(session, point, there);
+            int presentCount = session.sitting().size();
+            writer.openWithoutVote(id, number, presentCount);
+            auditLog.takenUp(session, point, presentCount);
             return;
         }
         writer.point(id, number, AgendaStatus.OPEN);

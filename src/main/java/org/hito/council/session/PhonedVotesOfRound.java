@@ -89,12 +89,12 @@ public class PhonedVotesOfRound {
 
     private PhonedVoteView view(PhonedVote vote, Round round, RoundPermissions reader, Map<UUID, PersonView> names) {
         boolean mine = vote.person().equals(reader.person());
-        boolean told = mine || vote.writtenBy().equals(reader.person());
+        boolean disclosed = mine || vote.writtenBy().equals(reader.person());
         return new PhonedVoteView(
                 vote.seat(),
                 name(vote.person(), names),
-                told ? vote.vote() : null,
-                told ? vote.grounds() : null,
+                disclosed ? vote.vote() : null,
+                disclosed ? vote.grounds() : null,
                 name(vote.writtenBy(), names),
                 vote.at(),
                 vote.objection() != null,

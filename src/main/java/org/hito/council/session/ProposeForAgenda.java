@@ -17,7 +17,7 @@ import org.hito.command.None;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.council.item.Item;
-import org.hito.council.round.AgendaItems;
+import org.hito.council.round.AgendaVoteTransfers;
 import org.hito.council.round.RoundAccess;
 import org.hito.initiative.Team;
 import org.hito.initiative.TeamRole;
@@ -52,7 +52,7 @@ public class ProposeForAgenda
     /** A matter, with the other candidates for its body's agenda. */
     public record Candidate(Item item, AgendaCandidates standing) {}
 
-    private final AgendaItems items;
+    private final AgendaVoteTransfers items;
     private final RoundAccess access;
     private final AgendaProposals agendaProposals;
     private final Team team;
@@ -61,7 +61,7 @@ public class ProposeForAgenda
     private final Clock clock;
 
     ProposeForAgenda(
-            AgendaItems items,
+            AgendaVoteTransfers items,
             RoundAccess access,
             AgendaProposals agendaProposals,
             Team team,
@@ -106,15 +106,15 @@ public class ProposeForAgenda
     @Override
     public Permission permission(Candidate candidate) {
         Item item = candidate.item();
-        AgendaCandidates standing = candidate.standing();
-        boolean waits = standing.waiting().stream().anyMatch(it -> it.id().equals(item.id()));
+        AgendaCandidates agendaCandidates = candidate.standing();
+        boolean waits = agendaCandidates.waiting().stream().anyMatch(it -> it.id().equals(item.id()));
         return Permission.granted()
                 .unless(!waits, () -> new StateConflict("problem.item-not-waiting"))
                 .unless(
-                        item.initiative() == null || !standing.led().contains(item.initiative()),
+                        item.initiative() == null || !agendaCandidates.led().contains(item.initiative()),
                         () -> new NotAllowed("problem.team-proposes"))
                 .unless(
-                        standing.proposed().containsKey(item.id()),
+                        agendaCandidates.proposed().containsKey(item.id()),
                         () -> StateConflict.harmless("problem.item-proposed"));
     }
 

@@ -42,7 +42,7 @@ public class RecallSubmission
     private final RoundAccess access;
     private final RecalledRounds rounds;
     private final ObjectProvider<Recallable> kinds;
-    private final ObsoletePoints points;
+    private final ObsoleteAgendaItemRemover points;
     private final Initiatives initiatives;
     private final InAppNotifications inAppNotifications;
     private final CurrentUser currentUser;
@@ -51,7 +51,7 @@ public class RecallSubmission
             RoundAccess access,
             RecalledRounds rounds,
             ObjectProvider<Recallable> kinds,
-            ObsoletePoints points,
+            ObsoleteAgendaItemRemover points,
             Initiatives initiatives,
             InAppNotifications inAppNotifications,
             CurrentUser currentUser) {

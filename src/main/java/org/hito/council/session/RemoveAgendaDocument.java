@@ -4,7 +4,7 @@ import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
-import org.hito.council.round.AgendaItems;
+import org.hito.council.round.AgendaVoteTransfers;
 import org.hito.platform.Permission;
 
 /** Removes a file from an agenda point that has not been taken up. */
@@ -23,19 +23,19 @@ class RemoveAgendaDocument
 
     private final SessionContext.Loader sessions;
     private final AgendaAttachments files;
-    private final AgendaDocumentTable papers;
-    private final AgendaItems items;
+    private final AgendaDocumentTable documentTable;
+    private final AgendaVoteTransfers items;
     private final SessionAuditWriter auditLog;
 
     RemoveAgendaDocument(
             SessionContext.Loader sessions,
             AgendaAttachments files,
-            AgendaDocumentTable papers,
-            AgendaItems items,
+            AgendaDocumentTable documentTable,
+            AgendaVoteTransfers items,
             SessionAuditWriter auditLog) {
         this.sessions = sessions;
         this.files = files;
-        this.papers = papers;
+        this.documentTable = documentTable;
         this.items = items;
         this.auditLog = auditLog;
     }
@@ -48,10 +48,10 @@ class RemoveAgendaDocument
     @Override
     public SessionId execute(Attachment attachment) {
         Session session = attachment.at().session();
-        AgendaDocument paper = attachment.paper();
-        papers.remove(paper);
-        items.removeDocument(paper.item(), AgendaAttachments.href(session.id(), paper));
-        auditLog.document(session, attachment.at().point(), paper, "council.paper-removed");
+        AgendaDocument document = attachment.paper();
+        documentTable.remove(document);
+        items.removeDocument(document.item(), AgendaAttachments.href(session.id(), document));
+        auditLog.document(session, attachment.at().point(), document, "council.paper-removed");
         return new SessionId(session.id());
     }
 
@@ -71,11 +71,11 @@ class RemoveAgendaDocument
     }
 
     private Attachment load(SessionContext context, Target target) {
-        AgendaDocument paper = files.of(context.session(), target.id("paper", "problem.not-found"));
+        AgendaDocument document = files.of(context.session(), target.id("paper", "problem.not-found"));
         AgendaPoint point = context.session().agenda().stream()
-                .filter(it -> it.item().equals(paper.item()))
+                .filter(it -> it.item().equals(document.item()))
                 .findFirst()
                 .orElseThrow();
-        return new Attachment(new PointContext(context, point), paper);
+        return new Attachment(new PointContext(context, point), document);
     }
 }

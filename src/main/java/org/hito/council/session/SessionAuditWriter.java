@@ -144,10 +144,10 @@ class SessionAuditWriter {
                 .with("agenda", agenda.stream().map(SessionAuditWriter::slot).toList()));
     }
 
-    void document(Session session, AgendaPoint point, AgendaDocument paper, String event) {
+    void document(Session session, AgendaPoint point, AgendaDocument document, String event) {
         auditLog.record(of(session, point, event)
-                .with("name", paper.name())
-                .evidence(Map.of(paper.id().toString(), paper.sha256())));
+                .with("name", document.name())
+                .evidence(Map.of(document.id().toString(), document.sha256())));
     }
 
     void guest(Session session, AgendaPoint point, String name, String event) {

@@ -27,7 +27,7 @@ public class TakeAttendance {
     private final SessionWriter writer;
     private final SessionProcess token;
     private final SessionAuditWriter auditLog;
-    private final SessionRoll roll;
+    private final SessionSeatUpdater roll;
     private final NoteAttendance noteAttendance;
     private final SessionOfficers officers;
     private final DateFormatter dateFormatter;
@@ -38,7 +38,7 @@ public class TakeAttendance {
             SessionWriter writer,
             SessionProcess token,
             SessionAuditWriter auditLog,
-            SessionRoll roll,
+            SessionSeatUpdater roll,
             NoteAttendance noteAttendance,
             SessionOfficers officers,
             DateFormatter dateFormatter,

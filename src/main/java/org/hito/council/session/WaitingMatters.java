@@ -3,8 +3,8 @@ package org.hito.council.session;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.council.round.AgendaItems;
-import org.hito.council.round.AgendaItems.Titled;
+import org.hito.council.round.AgendaVoteTransfers;
+import org.hito.council.round.AgendaVoteTransfers.Titled;
 import org.hito.form.FormOption;
 import org.hito.workflow.task.TaskForms.PreparedForm;
 import org.springframework.context.MessageSource;
@@ -18,11 +18,11 @@ public class WaitingMatters {
     /** Hito's own limit: more than any session takes up. */
     private static final int ON_PAGE = 100;
 
-    private final AgendaItems items;
+    private final AgendaVoteTransfers items;
     private final AgendaProposals agendaProposals;
     private final MessageSource texts;
 
-    WaitingMatters(AgendaItems items, AgendaProposals agendaProposals, MessageSource texts) {
+    WaitingMatters(AgendaVoteTransfers items, AgendaProposals agendaProposals, MessageSource texts) {
         this.items = items;
         this.agendaProposals = agendaProposals;
         this.texts = texts;

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.annulment.batch.ImportApproval;
 import org.hito.annulment.batch.ImportBatch;
-import org.hito.council.round.RoundsOfInitiative;
+import org.hito.council.round.InitiativeRoundUpdater;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.StateConflict;
@@ -26,7 +26,7 @@ class ConfirmedImports implements ImportApproval {
     private final InitiativeImportTable arrivals;
     private final ImportQuestions questions;
     private final RequestImportConfirmation ask;
-    private final RoundsOfInitiative rounds;
+    private final InitiativeRoundUpdater rounds;
     private final Initiatives initiatives;
     private final CurrentUser currentUser;
 
@@ -35,7 +35,7 @@ class ConfirmedImports implements ImportApproval {
             InitiativeImportTable arrivals,
             ImportQuestions questions,
             RequestImportConfirmation ask,
-            RoundsOfInitiative rounds,
+            InitiativeRoundUpdater rounds,
             Initiatives initiatives,
             CurrentUser currentUser) {
         this.imports = imports;

@@ -8,7 +8,7 @@ import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
-import org.hito.council.round.RoundsOfInitiative;
+import org.hito.council.round.InitiativeRoundUpdater;
 import org.hito.creation.phase.LifecycleTransition;
 import org.hito.creation.phase.NotifyDelay;
 import org.hito.creation.phase.PhaseModels;
@@ -31,7 +31,7 @@ import org.springframework.transaction.annotation.Transactional;
 @Component
 class CorrectImportedPhase {
 
-    private final RoundsOfInitiative rounds;
+    private final InitiativeRoundUpdater rounds;
     private final InitiativeImportTable arrivals;
     private final InitiativeDataImporter has;
     private final PastMilestoneDates days;
@@ -42,7 +42,7 @@ class CorrectImportedPhase {
     private final ImportedWorkbooks imports;
 
     CorrectImportedPhase(
-            RoundsOfInitiative rounds,
+            InitiativeRoundUpdater rounds,
             InitiativeImportTable arrivals,
             InitiativeDataImporter has,
             PastMilestoneDates days,

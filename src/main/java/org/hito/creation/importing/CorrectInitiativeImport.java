@@ -16,7 +16,7 @@ import org.hito.audit.ChangeLog;
 import org.hito.command.CommandRoute;
 import org.hito.command.Edit;
 import org.hito.command.Redirect;
-import org.hito.council.round.RoundsOfInitiative;
+import org.hito.council.round.InitiativeRoundUpdater;
 import org.hito.creation.phase.LifecycleTransition;
 import org.hito.creation.phase.MilestoneDateValidator;
 import org.hito.form.FieldError;
@@ -58,7 +58,7 @@ public class CorrectInitiativeImport
     private final CorrectImportedPhase place;
     private final ImportCorrections corrections;
     private final RequestImportConfirmation ask;
-    private final RoundsOfInitiative rounds;
+    private final InitiativeRoundUpdater rounds;
     private final LifecycleTransition turn;
     private final PastMilestoneDates days;
     private final MilestoneDateValidator dates;
@@ -71,7 +71,7 @@ public class CorrectInitiativeImport
             CorrectImportedPhase place,
             ImportCorrections corrections,
             RequestImportConfirmation ask,
-            RoundsOfInitiative rounds,
+            InitiativeRoundUpdater rounds,
             LifecycleTransition turn,
             PastMilestoneDates days,
             MilestoneDateValidator dates,

@@ -11,7 +11,7 @@ import org.hito.council.round.Remark;
 import org.hito.council.round.RoundAdjourned;
 import org.hito.council.round.RoundClosed;
 import org.hito.council.round.RoundResumed;
-import org.hito.council.round.RoundsOfInitiative;
+import org.hito.council.round.InitiativeRoundUpdater;
 import org.hito.council.rule.Outcome;
 import org.hito.creation.dossier.FrozenDossiers;
 import org.hito.creation.phase.LifecycleTransition;
@@ -40,7 +40,7 @@ class MilestoneDecisionListener {
 
     private final Initiatives initiatives;
     private final FrozenDossiers frozen;
-    private final RoundsOfInitiative rounds;
+    private final InitiativeRoundUpdater rounds;
     private final Remarks remarks;
     private final PhaseEndRecorder ends;
     private final Reopenings reopenings;
@@ -50,7 +50,7 @@ class MilestoneDecisionListener {
     MilestoneDecisionListener(
             Initiatives initiatives,
             FrozenDossiers frozen,
-            RoundsOfInitiative rounds,
+            InitiativeRoundUpdater rounds,
             Remarks remarks,
             PhaseEndRecorder ends,
             Reopenings reopenings,

@@ -3,7 +3,7 @@ package org.hito.creation.phase;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
-import org.hito.council.round.RoundsOfInitiative;
+import org.hito.council.round.InitiativeRoundUpdater;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
 import org.hito.workflow.engine.Processes;
@@ -14,13 +14,13 @@ import org.springframework.stereotype.Component;
 @Component
 public class LifecycleTransition {
 
-    private final RoundsOfInitiative rounds;
+    private final InitiativeRoundUpdater rounds;
     private final Initiatives initiatives;
     private final Processes processes;
     private final ApplicationEventPublisher events;
 
     LifecycleTransition(
-            RoundsOfInitiative rounds, Initiatives initiatives, Processes processes, ApplicationEventPublisher events) {
+            InitiativeRoundUpdater rounds, Initiatives initiatives, Processes processes, ApplicationEventPublisher events) {
         this.rounds = rounds;
         this.initiatives = initiatives;
         this.processes = processes;

@@ -13,7 +13,7 @@ import org.hito.council.body.Seat;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
 import org.hito.council.round.AuthorsOfProject;
-import org.hito.council.round.VotesLeft;
+import org.hito.council.round.RemainingVotes;
 import org.hito.dashboard.departure.BodyAfterDeparture.SeatAfterDeparture;
 import org.hito.dashboard.departure.DepartureImpact.BlockedMatter;
 import org.hito.dashboard.departure.DepartureImpact.Matter;
@@ -91,7 +91,7 @@ class BlockedMatterFinder {
     private boolean passes(Ground ground, Predicate<String> leaving, Predicate<Item> about) {
         return ground.votes().stream()
                 .filter(it -> about.test(it.item()))
-                .anyMatch(it -> VotesLeft.approvable(it, seat -> seat.awaited() && !leaving.test(seat.institution())));
+                .anyMatch(it -> RemainingVotes.approvable(it, seat -> seat.awaited() && !leaving.test(seat.institution())));
     }
 
     /** Whether the council decides on the project at G2, now or later. Others decide the earlier gates. */

@@ -5,7 +5,7 @@ import java.util.function.Predicate;
 import org.hito.council.item.ItemTitles;
 import org.hito.council.round.RollSeat;
 import org.hito.council.round.Round;
-import org.hito.council.round.VotesLeft;
+import org.hito.council.round.RemainingVotes;
 import org.hito.council.rule.Tally;
 import org.hito.dashboard.departure.DepartureImpact.VoteAtRisk;
 import org.springframework.stereotype.Component;
@@ -34,7 +34,7 @@ class VotesAtRisk {
     private VoteAtRisk vote(Round round, Predicate<String> leaving) {
         Predicate<RollSeat> awaited = RollSeat::awaited;
         Predicate<RollSeat> leaves = it -> leaving.test(it.institution());
-        Tally tally = VotesLeft.atMost(round, awaited.and(leaves.negate()));
+        Tally tally = RemainingVotes.atMost(round, awaited.and(leaves.negate()));
         return new VoteAtRisk(
                 round.id(),
                 titles.say(round.item().title()),

@@ -16,7 +16,7 @@ import org.hito.council.agenda.NextSessions.Next;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
 import org.hito.council.item.Item;
-import org.hito.council.round.AgendaItems;
+import org.hito.council.round.AgendaVoteTransfers;
 import org.hito.council.round.RoundList;
 import org.hito.council.round.RoundList.Open;
 import org.hito.council.session.AgendaProposal;
@@ -100,7 +100,7 @@ public class CouncilOutlook {
     private final NextSessions sessions;
     private final SessionAccess sessionAccess;
     private final RoundList rounds;
-    private final AgendaItems items;
+    private final AgendaVoteTransfers items;
     private final ProposeForAgenda propose;
     private final UpcomingMatterFinder things;
     private final Commands commands;
@@ -114,7 +114,7 @@ public class CouncilOutlook {
             NextSessions sessions,
             SessionAccess sessionAccess,
             RoundList rounds,
-            AgendaItems items,
+            AgendaVoteTransfers items,
             ProposeForAgenda propose,
             UpcomingMatterFinder things,
             Commands commands) {

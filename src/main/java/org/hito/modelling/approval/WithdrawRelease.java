@@ -9,7 +9,7 @@ import org.hito.command.Irreversible;
 import org.hito.command.ReasonRequest;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
-import org.hito.council.round.RoundsOfInitiative;
+import org.hito.council.round.InitiativeRoundUpdater;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.modelling.release.ModelRelease;
@@ -30,11 +30,11 @@ import org.hito.platform.StateConflict;
 class WithdrawRelease implements InputCommand<ModelRelease, ReasonRequest, ModelRelease>, SubjectLoader<ModelRelease> {
 
     private final ModelReleases releases;
-    private final RoundsOfInitiative rounds;
+    private final InitiativeRoundUpdater rounds;
     private final VoteResults results;
     private final People people;
 
-    WithdrawRelease(ModelReleases releases, RoundsOfInitiative rounds, VoteResults results, People people) {
+    WithdrawRelease(ModelReleases releases, InitiativeRoundUpdater rounds, VoteResults results, People people) {
         this.releases = releases;
         this.rounds = rounds;
         this.results = results;

@@ -3,7 +3,7 @@ package org.hito.operation.closing;
 import java.util.List;
 import java.util.UUID;
 import org.hito.council.round.RoundProcess;
-import org.hito.council.round.RoundsOfInitiative;
+import org.hito.council.round.InitiativeRoundUpdater;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.ActingUser;
@@ -18,14 +18,14 @@ import org.springframework.transaction.support.TransactionTemplate;
 class OrphanedVoteCleanup {
 
     private final RoundProcess token;
-    private final RoundsOfInitiative rounds;
+    private final InitiativeRoundUpdater rounds;
     private final Initiatives initiatives;
     private final CurrentUser currentUser;
     private final TransactionTemplate transaction;
 
     OrphanedVoteCleanup(
             RoundProcess token,
-            RoundsOfInitiative rounds,
+            InitiativeRoundUpdater rounds,
             Initiatives initiatives,
             CurrentUser currentUser,
             TransactionTemplate transaction) {

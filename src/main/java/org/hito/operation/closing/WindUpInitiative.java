@@ -7,7 +7,7 @@ import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
-import org.hito.council.round.RoundsOfInitiative;
+import org.hito.council.round.InitiativeRoundUpdater;
 import org.hito.initiative.ClosureOutcome;
 import org.hito.initiative.ClosureOutcomes;
 import org.hito.initiative.InitiativeClosed;
@@ -29,7 +29,7 @@ public class WindUpInitiative {
 
     private final YearLifecycle work;
     private final ClosureOutcomes settled;
-    private final RoundsOfInitiative rounds;
+    private final InitiativeRoundUpdater rounds;
     private final Initiatives initiatives;
     private final AuditLog auditLog;
     private final ApplicationEventPublisher events;
@@ -38,7 +38,7 @@ public class WindUpInitiative {
     WindUpInitiative(
             YearLifecycle work,
             ClosureOutcomes settled,
-            RoundsOfInitiative rounds,
+            InitiativeRoundUpdater rounds,
             Initiatives initiatives,
             AuditLog auditLog,
             ApplicationEventPublisher events,

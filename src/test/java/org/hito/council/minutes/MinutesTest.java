@@ -202,7 +202,7 @@ class MinutesTest {
 
     @Test
     void a_draft_in_the_earlier_layout_keeps_its_digest_and_can_be_edited(
-            @Autowired CanonicalText canonical, @Autowired ComposeDraft compose) {
+            @Autowired CanonicalMinutesText canonical, @Autowired ComposeDraft compose) {
         String text =
                 """
                 {"body":"Consejo","parts":[\
@@ -210,7 +210,7 @@ class MinutesTest {
                 {"facts":[],"heading":"Resolución","level":3,"point":1,"sentences":["Aprobado."],"table":null},\
                 {"facts":[],"heading":"Cierre","level":2,"sentences":["Fin."],"table":null}],"title":"Acta núm. 1"}""";
         String stored = "{\"en\":" + text.formatted("Item") + ",\"es\":" + text.formatted("Punto") + "}";
-        CanonicalText.Bilingual earlier = canonical.read(stored);
+        CanonicalMinutesText.Bilingual earlier = canonical.read(stored);
         UUID id = UUID.randomUUID();
         DraftPoint point = new DraftPoint(
                 id, id, 1, 1, new DraftPoint.Wording(id, 1, "Plan", "Hubo debate.", "", id, MinutesScene.BEGIN));

@@ -17,7 +17,7 @@ import org.hito.council.round.CloseRound;
 import org.hito.council.round.CouncilScene;
 import org.hito.council.round.CouncilScene.Before;
 import org.hito.council.round.Round;
-import org.hito.council.round.VotesLeft;
+import org.hito.council.round.RemainingVotes;
 import org.hito.council.round.web.RoundViews;
 import org.hito.council.rule.CouncilRule;
 import org.hito.council.rule.HeadCount;
@@ -131,7 +131,7 @@ class SimulateDepartureTest {
 
             Round open = scene.last(council);
             assertThat(foretold.possible()).isEqualTo(7 - member);
-            assertThat(VotesLeft.missing(open) != null)
+            assertThat(RemainingVotes.missing(open) != null)
                     .as("after %s seats", member)
                     .isEqualTo(foretold.lapses())
                     .isEqualTo(member == 4);
@@ -165,7 +165,7 @@ class SimulateDepartureTest {
         UUID next = scene.person("next", null);
         scene.run(council.admin(), () -> councils.giveSeat(council.seats().get(2), next, calendar.today()));
 
-        assertThat(VotesLeft.missing(scene.last(council))).isNull();
+        assertThat(RemainingVotes.missing(scene.last(council))).isNull();
     }
 
     private List<String> awaited(Before council) {

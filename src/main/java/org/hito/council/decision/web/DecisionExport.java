@@ -77,12 +77,12 @@ class DecisionExport {
         this.texts = texts;
     }
 
-    void write(String format, DecisionQuery asked, HttpServletResponse response) throws IOException {
-        DecisionFilter filter = asked.filter();
+    void write(String format, DecisionQuery query, HttpServletResponse response) throws IOException {
+        DecisionFilter filter = query.filter();
         if (!FORMATS.contains(format)) {
             throw new BadInput("problem.bad-choice", "format", String.join(", ", FORMATS));
         }
-        register.recordExport(format, asked.parameters());
+        register.recordExport(format, query.parameters());
         response.setHeader("Content-Disposition", "attachment; filename=\"decisions." + format + "\"");
         if (format.equals("pdf")) {
             response.setContentType("application/pdf");

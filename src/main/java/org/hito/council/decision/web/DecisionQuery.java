@@ -42,15 +42,15 @@ record DecisionQuery(
 
     /** Returns the non-empty parameters, for the audit log and for links. */
     Map<String, String> parameters() {
-        Map<String, String> told = new LinkedHashMap<>();
-        put(told, "body", body);
-        put(told, "initiative", initiative);
-        put(told, "outcome", outcome);
-        put(told, "from", from);
-        put(told, "to", to);
-        put(told, "q", q);
-        put(told, "review", review);
-        return told;
+        Map<String, String> queryParameters = new LinkedHashMap<>();
+        put(queryParameters, "body", body);
+        put(queryParameters, "initiative", initiative);
+        put(queryParameters, "outcome", outcome);
+        put(queryParameters, "from", from);
+        put(queryParameters, "to", to);
+        put(queryParameters, "q", q);
+        put(queryParameters, "review", review);
+        return queryParameters;
     }
 
     /** Returns the parameters as a query string, without the question mark. */
@@ -63,14 +63,14 @@ record DecisionQuery(
 
     /** Whether any filter other than search terms and outcome is set. */
     boolean more() {
-        Map<String, String> told = parameters();
-        told.keySet().removeAll(Set.of("q", "outcome"));
-        return !told.isEmpty();
+        Map<String, String> queryParameters = parameters();
+        queryParameters.keySet().removeAll(Set.of("q", "outcome"));
+        return !queryParameters.isEmpty();
     }
 
-    private static void put(Map<String, String> told, String name, @Nullable String value) {
+    private static void put(Map<String, String> queryParameters, String name, @Nullable String value) {
         if (value != null && !value.isBlank()) {
-            told.put(name, value.strip());
+            queryParameters.put(name, value.strip());
         }
     }
 

@@ -115,20 +115,20 @@ class DecisionRegisterPdf {
 
     /** Returns each active filter as "label: value". */
     private List<String> describeFilter(DecisionFilter filter) {
-        List<String> asked = new ArrayList<>();
-        add(asked, "q", filter.text());
-        add(asked, "outcome", filter.outcome() == null ? null : message("status." + filter.outcome()));
-        add(asked, "body", filter.body() == null ? null : body(filter.body()));
-        add(asked, "initiative", filter.initiative() == null ? null : initiative(filter.initiative()));
-        add(asked, "from", filter.from() == null ? null : dateFormatter.day(filter.from()));
-        add(asked, "to", filter.to() == null ? null : dateFormatter.day(filter.to()));
-        add(asked, "review", filter.review() == null ? null : message("council.decisions.review." + filter.review()));
-        return asked;
+        List<String> filters = new ArrayList<>();
+        add(filters, "q", filter.text());
+        add(filters, "outcome", filter.outcome() == null ? null : message("status." + filter.outcome()));
+        add(filters, "body", filter.body() == null ? null : body(filter.body()));
+        add(filters, "initiative", filter.initiative() == null ? null : initiative(filter.initiative()));
+        add(filters, "from", filter.from() == null ? null : dateFormatter.day(filter.from()));
+        add(filters, "to", filter.to() == null ? null : dateFormatter.day(filter.to()));
+        add(filters, "review", filter.review() == null ? null : message("council.decisions.review." + filter.review()));
+        return filters;
     }
 
-    private void add(List<String> asked, String name, @Nullable String value) {
+    private void add(List<String> filters, String name, @Nullable String value) {
         if (value != null) {
-            asked.add(message("council.decisions." + name) + ": " + value);
+            filters.add(message("council.decisions." + name) + ": " + value);
         }
     }
 

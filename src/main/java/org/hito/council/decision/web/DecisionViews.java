@@ -14,7 +14,7 @@ import org.hito.council.decision.DecisionRegister;
 import org.hito.council.decision.DecisionWarnings;
 import org.hito.council.decision.ElectionWinners;
 import org.hito.council.decision.ReviewDecision;
-import org.hito.council.decision.Reviewer;
+import org.hito.council.decision.DecisionReviewerRoles;
 import org.hito.council.round.web.RoundView;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
@@ -59,7 +59,7 @@ class DecisionViews implements ApiView<ReviewDecision.Reviewed, DecisionView> {
         Map<UUID, PersonView> names = names(decisions);
         Map<UUID, List<String>> chosen = electionWinners.all(decisions);
         Map<UUID, String> warned = warnings.of(decisions);
-        Reviewer reader = review.reviewer(decisions);
+        DecisionReviewerRoles reader = review.reviewer(decisions);
         return decisions.stream()
                 .map(it -> view(
                         it,

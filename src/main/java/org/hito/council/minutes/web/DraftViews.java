@@ -32,7 +32,7 @@ import org.springframework.stereotype.Component;
 class DraftViews implements ApiView<DraftId, DraftView>, PointComments {
 
     private final MinutesList list;
-    private final MinutesDraftService desk;
+    private final MinutesDraftService draftService;
     private final SyncActionItems agree;
     private final People people;
     private final CommunityCalendar calendar;
@@ -41,14 +41,14 @@ class DraftViews implements ApiView<DraftId, DraftView>, PointComments {
 
     DraftViews(
             MinutesList list,
-            MinutesDraftService desk,
+            MinutesDraftService draftService,
             SyncActionItems agree,
             People people,
             CommunityCalendar calendar,
             MinutesContext.Loader contexts,
             Commands commands) {
         this.list = list;
-        this.desk = desk;
+        this.draftService = draftService;
         this.agree = agree;
         this.people = people;
         this.calendar = calendar;
@@ -63,8 +63,8 @@ class DraftViews implements ApiView<DraftId, DraftView>, PointComments {
 
     DraftView of(UUID id) {
         Minutes minutes = list.visible(id);
-        List<DraftPoint> points = desk.points(minutes);
-        List<DraftComment> comments = desk.comments(id);
+        List<DraftPoint> points = draftService.points(minutes);
+        List<DraftComment> comments = draftService.comments(id);
         List<ActionItem> tasks = agree.of(id);
         Map<UUID, PersonView> names = people.all(Stream.concat(
                         points.stream()
@@ -79,15 +79,15 @@ class DraftViews implements ApiView<DraftId, DraftView>, PointComments {
                 id,
                 minutes.number(),
                 minutes.digest(),
-                desk.sharing(minutes).map(CommentPeriod::until).orElse(null),
-                desk.acceptsComments(minutes),
+                draftService.sharing(minutes).map(CommentPeriod::until).orElse(null),
+                draftService.acceptsComments(minutes),
                 points.stream().map(it -> point(it, comments, tasks, names)).toList(),
                 commands.may(contexts.of(minutes)));
     }
 
     @Override
     public List<DraftView.CommentView> on(DraftPoint point) {
-        List<DraftComment> comments = desk.comments(point.minutes()).stream()
+        List<DraftComment> comments = draftService.comments(point.minutes()).stream()
                 .filter(it -> it.point().equals(point.id()))
                 .toList();
         Map<UUID, PersonView> names =
@@ -104,7 +104,7 @@ class DraftViews implements ApiView<DraftId, DraftView>, PointComments {
                 it.id(),
                 it.number(),
                 it.place(),
-                desk.localisedTitle(it, LocaleContextHolder.getLocale()),
+                draftService.localisedTitle(it, LocaleContextHolder.getLocale()),
                 wording == null || wording.discussed().isEmpty() ? null : wording.discussed(),
                 wording == null ? List.of() : wording.recommendations().lines().toList(),
                 wording == null ? null : wording(wording, names.get(wording.by())),
@@ -116,7 +116,7 @@ class DraftViews implements ApiView<DraftId, DraftView>, PointComments {
                         .filter(comment -> comment.point().equals(it.id()))
                         .map(comment -> comment(comment, it, names.get(comment.by())))
                         .toList(),
-                desk.generatedParts(it, LocaleContextHolder.getLocale().getLanguage()));
+                draftService.generatedParts(it, LocaleContextHolder.getLocale().getLanguage()));
     }
 
     private static DraftView.AgreedView task(ActionItemDetails it, Map<UUID, PersonView> names) {

@@ -30,14 +30,14 @@ class MinutesApi {
 
     private final MinutesList list;
     private final MinutesViews views;
-    private final MinutesPdf paper;
+    private final MinutesPdf minutesPdf;
     private final MinutesExtracts extracts;
     private final WrittenVotes votes;
 
-    MinutesApi(MinutesList list, MinutesViews views, MinutesPdf paper, MinutesExtracts extracts, WrittenVotes votes) {
+    MinutesApi(MinutesList list, MinutesViews views, MinutesPdf minutesPdf, MinutesExtracts extracts, WrittenVotes votes) {
         this.list = list;
         this.views = views;
-        this.paper = paper;
+        this.minutesPdf = minutesPdf;
         this.extracts = extracts;
         this.votes = votes;
     }
@@ -85,14 +85,14 @@ class MinutesApi {
             description = "The Spanish text is the official record. Use `Accept-Language: en` for an English copy.")
     ResponseEntity<byte[]> pdf(@PathVariable String id) {
         Minutes minutes = list.visible(Ids.of(id));
-        return MinutesDownload.of(paper.file(minutes, MinutesViews.language()));
+        return MinutesDownload.of(minutesPdf.file(minutes, MinutesViews.language()));
     }
 
     @GetMapping(value = "/{id}/annex.pdf", produces = "application/pdf")
     @Operation(summary = "Download the voting log that is annexed to minutes")
     ResponseEntity<byte[]> annex(@PathVariable String id) {
         Minutes minutes = list.visible(Ids.of(id));
-        return MinutesDownload.of(paper.readableAnnex(minutes, MinutesViews.language()));
+        return MinutesDownload.of(minutesPdf.readableAnnex(minutes, MinutesViews.language()));
     }
 
     @TodayOnly

@@ -41,7 +41,7 @@ class MinutesPages {
 
     private final MinutesList list;
     private final MinutesViews views;
-    private final MinutesPdf paper;
+    private final MinutesPdf minutesPdf;
     private final DemoProfile demo;
     private final WrittenVotes votes;
     private final Commands commands;
@@ -53,7 +53,7 @@ class MinutesPages {
     MinutesPages(
             MinutesList list,
             MinutesViews views,
-            MinutesPdf paper,
+            MinutesPdf minutesPdf,
             DemoProfile demo,
             WrittenVotes votes,
             Commands commands,
@@ -63,7 +63,7 @@ class MinutesPages {
             Lists lists) {
         this.list = list;
         this.views = views;
-        this.paper = paper;
+        this.minutesPdf = minutesPdf;
         this.demo = demo;
         this.votes = votes;
         this.commands = commands;
@@ -109,7 +109,7 @@ class MinutesPages {
             model.addAttribute("identityOffers", checks.offers());
             model.addAttribute("hasPassword", passwordConfirmation.exists());
         }
-        model.addAttribute("closing", paper.signatureBlock(minutes, LocaleContextHolder.getLocale()));
+        model.addAttribute("closing", minutesPdf.signatureBlock(minutes, LocaleContextHolder.getLocale()));
         model.addAttribute("commentsUntil", draft.commentsUntil(minutes).orElse(null));
         model.addAttribute("demo", demo.on());
         return "council/minutes";

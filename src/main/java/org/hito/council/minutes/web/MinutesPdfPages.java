@@ -19,25 +19,25 @@ import org.springframework.web.bind.annotation.RequestMapping;
 class MinutesPdfPages {
 
     private final MinutesList list;
-    private final MinutesPdf paper;
+    private final MinutesPdf minutesPdf;
     private final MinutesExtracts extracts;
 
-    MinutesPdfPages(MinutesList list, MinutesPdf paper, MinutesExtracts extracts) {
+    MinutesPdfPages(MinutesList list, MinutesPdf minutesPdf, MinutesExtracts extracts) {
         this.list = list;
-        this.paper = paper;
+        this.minutesPdf = minutesPdf;
         this.extracts = extracts;
     }
 
     @GetMapping(value = "/{id}/pdf", produces = "application/pdf")
     ResponseEntity<byte[]> pdf(@PathVariable String id) {
         Minutes minutes = list.visible(Ids.of(id));
-        return MinutesDownload.of(paper.file(minutes, MinutesViews.language()));
+        return MinutesDownload.of(minutesPdf.file(minutes, MinutesViews.language()));
     }
 
     @GetMapping(value = "/{id}/annex.pdf", produces = "application/pdf")
     ResponseEntity<byte[]> annex(@PathVariable String id) {
         Minutes minutes = list.visible(Ids.of(id));
-        return MinutesDownload.of(paper.readableAnnex(minutes, MinutesViews.language()));
+        return MinutesDownload.of(minutesPdf.readableAnnex(minutes, MinutesViews.language()));
     }
 
     @TodayOnly

@@ -28,7 +28,7 @@ import org.springframework.stereotype.Component;
 @Component
 public class MinutesViews {
 
-    private final MinutesPdf paper;
+    private final MinutesPdf minutesPdf;
     private final WrittenVotes votes;
     private final People people;
     private final CommunityCalendar calendar;
@@ -37,14 +37,14 @@ public class MinutesViews {
     private final VotingLogAccess logs;
 
     MinutesViews(
-            MinutesPdf paper,
+            MinutesPdf minutesPdf,
             WrittenVotes votes,
             People people,
             CommunityCalendar calendar,
             MinutesContext.Loader contexts,
             Commands commands,
             VotingLogAccess logs) {
-        this.paper = paper;
+        this.minutesPdf = minutesPdf;
         this.votes = votes;
         this.people = people;
         this.calendar = calendar;
@@ -113,7 +113,7 @@ public class MinutesViews {
                 it.corrects(),
                 it.correctedBy(),
                 it.digest(),
-                paper.entryHash(it),
+                minutesPdf.entryHash(it),
                 it.checkpoint(),
                 calendar.at(it.draftedAt()),
                 approval == null

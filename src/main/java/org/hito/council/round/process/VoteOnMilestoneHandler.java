@@ -30,19 +30,19 @@ public class VoteOnMilestoneHandler implements FormHandler<VoteOnMilestoneForm> 
 
     private final CastBallot castBallot;
     private final AllowedVotes answers;
-    private final List<VoteExplanations> words;
+    private final List<VoteExplanations> explanations;
     private final CommunityCalendar calendar;
     private final MessageSource texts;
 
     VoteOnMilestoneHandler(
             CastBallot castBallot,
             AllowedVotes answers,
-            List<VoteExplanations> words,
+            List<VoteExplanations> explanations,
             CommunityCalendar calendar,
             MessageSource texts) {
         this.castBallot = castBallot;
         this.answers = answers;
-        this.words = words;
+        this.explanations = explanations;
         this.calendar = calendar;
         this.texts = texts;
     }
@@ -79,10 +79,10 @@ public class VoteOnMilestoneHandler implements FormHandler<VoteOnMilestoneForm> 
                 .filter(it -> !possible.contains(it))
                 .map(Vote::name)
                 .collect(Collectors.toSet());
-        Map<String, String> said = words.stream()
+        Map<String, String> labelsByValue = explanations.stream()
                 .flatMap(it -> it.of(item).entrySet().stream())
                 .collect(Collectors.toMap(it -> it.getKey().name(), Map.Entry::getValue));
-        if (refused.isEmpty() && said.isEmpty()) {
+        if (refused.isEmpty() && labelsByValue.isEmpty()) {
             return ballot;
         }
         return ballot.withChoice(
@@ -90,7 +90,7 @@ public class VoteOnMilestoneHandler implements FormHandler<VoteOnMilestoneForm> 
                         ballot.field(path).stream()
                                 .flatMap(it -> it.options().stream())
                                 .filter(it -> !refused.contains(it.value()))
-                                .map(it -> new FormOption(it.value(), said.getOrDefault(it.value(), it.label())))
+                                .map(it -> new FormOption(it.value(), labelsByValue.getOrDefault(it.value(), it.label())))
                                 .toList())
                 .rulingOut(path, refused);
     }

@@ -20,7 +20,7 @@ public final class ChoiceViews {
      *
      * @param sealed whether the count is hidden from the user
      */
-    public static RoundView.@Nullable ChoiceView of(Round round, boolean papersClosed, boolean sealed) {
+    public static RoundView.@Nullable ChoiceView of(Round round, boolean documentsRestricted, boolean sealed) {
         ChoiceCount count = round.choice();
         if (count == null) {
             return null;
@@ -31,7 +31,7 @@ public final class ChoiceViews {
                         .mapToObj(it -> new RoundView.OptionView(
                                 it,
                                 choice.option(it).name(),
-                                papersClosed ? null : choice.option(it).note(),
+                                documentsRestricted ? null : choice.option(it).note(),
                                 sealed ? null : count.result().votes().get(it - 1),
                                 !round.open() && count.isChosen(it),
                                 count.withdrawn().contains(it)))
@@ -43,7 +43,7 @@ public final class ChoiceViews {
     }
 
     /** Builds the view before any vote. */
-    public static RoundView.@Nullable ChoiceView of(Item item, List<Integer> ineligible, boolean papersClosed) {
+    public static RoundView.@Nullable ChoiceView of(Item item, List<Integer> ineligible, boolean documentsRestricted) {
         Choice choice = item.choice();
         return choice == null
                 ? null
@@ -52,7 +52,7 @@ public final class ChoiceViews {
                                 .mapToObj(it -> new RoundView.OptionView(
                                         it,
                                         choice.option(it).name(),
-                                        papersClosed ? null : choice.option(it).note(),
+                                        documentsRestricted ? null : choice.option(it).note(),
                                         null,
                                         false,
                                         ineligible.contains(it)))

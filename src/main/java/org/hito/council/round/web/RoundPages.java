@@ -61,18 +61,18 @@ class RoundPages {
 
     @GetMapping
     String round(@PathVariable String id, Model model, Locale locale) {
-        Round asked = access.visible(Ids.of(id));
-        RoundView round = pageModel.fill(asked, model);
+        Round requestedRound = access.visible(Ids.of(id));
+        RoundView round = pageModel.fill(requestedRound, model);
         model.addAttribute(
                 "notSeated",
-                asked.open() ? asked.whyNotSeated(currentUser.person()).orElse(null) : null);
+                requestedRound.open() ? requestedRound.whyNotSeated(currentUser.person()).orElse(null) : null);
         if (round.may("ballot")) {
             RoundView.SeatView seat = round.mySeat();
             model.addAttribute(
                     "form",
                     FormView.of(
-                            ballots.ballotForm(asked).schema(),
-                            ballots.data(asked, seat == null ? null : seat.ballot()),
+                            ballots.ballotForm(requestedRound).schema(),
+                            ballots.data(requestedRound, seat == null ? null : seat.ballot()),
                             List.of(),
                             messages,
                             locale));

@@ -25,7 +25,7 @@ import org.hito.council.round.RoundContextLoader;
 import org.hito.council.round.RoundPermissions;
 import org.hito.council.round.RuleOnRecusal;
 import org.hito.council.round.SessionLookup;
-import org.hito.council.round.VotesLeft;
+import org.hito.council.round.RemainingVotes;
 import org.hito.council.round.web.RoundView.SecretVoteView;
 import org.hito.council.rule.Choice;
 import org.hito.council.rule.RuleMessage;
@@ -105,7 +105,7 @@ public class RoundViews implements ApiView<Round, RoundView> {
 
     /** Nothing can be decided any more where the quorum is out of reach. */
     private List<RuleMessage> possible(Round round, boolean sealed) {
-        RuleMessage missing = VotesLeft.missing(round);
+        RuleMessage missing = RemainingVotes.missing(round);
         return missing == null ? round.sentences(sealed) : List.of(missing);
     }
 
@@ -118,7 +118,7 @@ public class RoundViews implements ApiView<Round, RoundView> {
         Item item = round.item();
         Round.End end = round.end();
         List<String> rule = sentences(round.ruleDescription());
-        boolean papersClosed = reader.papersClosed(round);
+        boolean documentsRestricted = reader.papersClosed(round);
         boolean sealed = reader.countIsSealed(round);
         RoundContext context = new RoundContext(round, reader);
         SortedSet<String> may = new TreeSet<>(commands.may(context));
@@ -146,9 +146,9 @@ public class RoundViews implements ApiView<Round, RoundView> {
                         Objects.requireNonNull(known.get(item.body())).nameAt(end.at())),
                 round.number(),
                 end.status(),
-                papersClosed ? null : round.text(),
-                papersClosed ? List.of() : item.papers(),
-                papersClosed,
+                documentsRestricted ? null : round.text(),
+                documentsRestricted ? List.of() : item.papers(),
+                documentsRestricted,
                 new SeatViews(round, holders, reader, parts, calendar).all(),
                 String.join(" ", rule),
                 rule,
@@ -167,11 +167,11 @@ public class RoundViews implements ApiView<Round, RoundView> {
                 end.grounds(),
                 end.until(),
                 round.conditions(),
-                ChoiceViews.of(round, papersClosed, sealed),
+                ChoiceViews.of(round, documentsRestricted, sealed),
                 round.chosen(),
                 round.secret(),
-                secretVotes(round, papersClosed),
-                papersClosed ? List.of() : round.secretGrounds(),
+                secretVotes(round, documentsRestricted),
+                documentsRestricted ? List.of() : round.secretGrounds(),
                 session(round),
                 List.copyOf(may),
                 parts,
@@ -188,7 +188,7 @@ public class RoundViews implements ApiView<Round, RoundView> {
     }
 
     /** Reasons and conditions are hidden from a user with a conflict of interest, like the documents. */
-    private static @Nullable List<SecretVoteView> secretVotes(Round round, boolean papersClosed) {
+    private static @Nullable List<SecretVoteView> secretVotes(Round round, boolean documentsRestricted) {
         List<BallotContent> votes = round.secretVotes();
         Choice choice = round.item().choice();
         return votes == null
@@ -196,8 +196,8 @@ public class RoundViews implements ApiView<Round, RoundView> {
                 : votes.stream()
                         .map(it -> new SecretVoteView(
                                 it.vote(),
-                                papersClosed ? null : it.grounds(),
-                                papersClosed ? List.of() : it.conditions(),
+                                documentsRestricted ? null : it.grounds(),
+                                documentsRestricted ? List.of() : it.conditions(),
                                 choice == null ? null : choice.names(it.chosen())))
                         .toList();
     }

@@ -20,7 +20,7 @@ final class SeatViews {
     private final Round round;
     private final Map<UUID, PersonView> people;
     private final UUID reader;
-    private final boolean papersClosed;
+    private final boolean documentsRestricted;
     private final boolean ballotsRead;
     private final Set<UUID> parts;
     private final CommunityCalendar calendar;
@@ -35,7 +35,7 @@ final class SeatViews {
         this.round = round;
         this.people = people;
         this.reader = reader.person();
-        this.papersClosed = reader.papersClosed(round);
+        this.documentsRestricted = reader.papersClosed(round);
         this.ballotsRead = reader.readsBallots(round);
         this.parts = parts;
         this.calendar = calendar;
@@ -74,13 +74,13 @@ final class SeatViews {
     /** Returns null for an upheld claim, whose reasons are shown with the claim. */
     private @Nullable String whyRecused(RollSeat seat) {
         RollSeat.Recusal recusal = seat.recusal();
-        boolean read = seat.isOf(reader) || ballotsRead && !papersClosed;
+        boolean read = seat.isOf(reader) || ballotsRead && !documentsRestricted;
         return recusal == null || recusal.kind() == RecusalKind.CLAIMED || !read ? null : recusal.grounds();
     }
 
     /** A user with a conflict of interest sees how others voted, but not their reasons or conditions. */
     private RoundView.BallotView ballot(RollSeat seat, Ballot ballot) {
-        boolean wordsClosed = papersClosed && !seat.isOf(reader);
+        boolean wordsClosed = documentsRestricted && !seat.isOf(reader);
         return new RoundView.BallotView(
                 ballot.vote(),
                 wordsClosed ? null : ballot.grounds(),

@@ -17,7 +17,7 @@ import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
-import org.hito.council.round.AgendaItems.Titled;
+import org.hito.council.round.AgendaVoteTransfers.Titled;
 import org.hito.council.session.ConveneSession;
 import org.hito.council.session.DefaultAgendas;
 import org.hito.council.session.DefaultAgendas.AgendaTemplate;
@@ -81,7 +81,7 @@ public class ConveneSessionCommand
     private final DefaultAgendas usual;
     private final NamedAgendas agendas;
     private final MinutesAwaitingApproval minutesAwaitingApproval;
-    private final SessionTexts words;
+    private final SessionTexts sessionTexts;
     private final Bodies bodies;
     private final People people;
     private final CommunityCalendar calendar;
@@ -96,7 +96,7 @@ public class ConveneSessionCommand
             DefaultAgendas usual,
             NamedAgendas agendas,
             MinutesAwaitingApproval minutesAwaitingApproval,
-            SessionTexts words,
+            SessionTexts sessionTexts,
             Bodies bodies,
             People people,
             CommunityCalendar calendar,
@@ -109,7 +109,7 @@ public class ConveneSessionCommand
         this.usual = usual;
         this.agendas = agendas;
         this.minutesAwaitingApproval = minutesAwaitingApproval;
-        this.words = words;
+        this.sessionTexts = sessionTexts;
         this.bodies = bodies;
         this.people = people;
         this.calendar = calendar;
@@ -152,7 +152,7 @@ public class ConveneSessionCommand
                 .put("body", body.id().toString())
                 .put("date", noticePeriod.firstDay(body.rule()).toString())
                 .put("time", MORNING)
-                .put("notice", words.notice());
+                .put("notice", sessionTexts.notice());
         secretaries.stream().findFirst().ifPresent(it -> data.put("secretary", it.username()));
         List<MinutesAwaitingApproval.Draft> minutes = minutesAwaitingApproval.of(body.id());
         List<String> proposed = Stream.concat(
@@ -206,7 +206,7 @@ public class ConveneSessionCommand
         String days = texts.getMessage(
                 "council.session.notice-days", new Object[] {body.rule().noticeDays()}, language);
         Map<String, String> help = new HashMap<>(Map.of("date", days));
-        if (!words.byMail()) {
+        if (!sessionTexts.byMail()) {
             help.put("notice", texts.getMessage("council.session.no-mail", null, language));
         }
         if (body.advisory()) {

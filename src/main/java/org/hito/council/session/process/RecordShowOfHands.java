@@ -141,11 +141,11 @@ public class RecordShowOfHands implements InputCommand<PointContext, FormDataReq
     private HandsForm buildForm(AgendaPoint point, List<SessionSeat> seats) {
         DeployedForms.DeployedForm form = forms.latest(FORM);
         Choice choice = choice(point);
-        FormSchema asked = form.schema().localised(texts.of(form, LocaleContextHolder.getLocale()));
+        FormSchema baseSchema = form.schema().localised(texts.of(form, LocaleContextHolder.getLocale()));
         FormSchema schema = choice == null
-                ? votes.offered(votes.offered(asked, point.item(), "everybody"), point.item(), "hands.vote")
+                ? votes.offered(votes.offered(baseSchema, point.item(), "everybody"), point.item(), "hands.vote")
                         .conditionallyRequiring("grounds")
-                : among(asked, rounds.last(point.item()).map(Round::choice).orElseThrow());
+                : among(baseSchema, rounds.last(point.item()).map(Round::choice).orElseThrow());
         Map<UUID, PersonView> known = people.all(
                 seats.stream().map(SessionSeat::person).filter(Objects::nonNull).collect(Collectors.toSet()));
         ObjectNode data = json.createObjectNode();
@@ -172,16 +172,16 @@ public class RecordShowOfHands implements InputCommand<PointContext, FormDataReq
     }
 
     /** Adapts the form to a choice: it asks for options, and has no reasons or conditions. */
-    private FormSchema among(FormSchema asked, ChoiceCount count) {
+    private FormSchema among(FormSchema baseSchema, ChoiceCount count) {
         Choice choice = count.choice();
         List<FormOption> options =
                 Objects.requireNonNull(chooseAmong.prefill(count).options().get("options"));
         List<FormOption> exceptions = new ArrayList<>(options);
-        asked.field("hands.vote").stream()
+        baseSchema.field("hands.vote").stream()
                 .flatMap(it -> it.options().stream())
                 .filter(it -> it.value().equals(NOT_SHOWN))
                 .forEach(exceptions::add);
-        FormSchema one = asked.withChoice("everybody", options)
+        FormSchema one = baseSchema.withChoice("everybody", options)
                 .withChoice("hands.vote", exceptions)
                 .hiding("grounds", "=true")
                 .hiding("conditions", "=true");

@@ -26,13 +26,13 @@ class AgendaApi {
     private final SessionAccess access;
     private final SessionViews views;
     private final AgendaAttachments keep;
-    private final AgendaDocumentTable papers;
+    private final AgendaDocumentTable documentTable;
 
-    AgendaApi(SessionAccess access, SessionViews views, AgendaAttachments keep, AgendaDocumentTable papers) {
+    AgendaApi(SessionAccess access, SessionViews views, AgendaAttachments keep, AgendaDocumentTable documentTable) {
         this.access = access;
         this.views = views;
         this.keep = keep;
-        this.papers = papers;
+        this.documentTable = documentTable;
     }
 
     @NotACommand(NotACommand.Reason.UPLOAD)
@@ -47,7 +47,7 @@ class AgendaApi {
     @ReturnsUploadedFile
     @Operation(summary = "Download a file of an agenda point")
     void paper(@PathVariable String id, @PathVariable String paper, HttpServletResponse response) throws IOException {
-        papers.download(keep.readable(seen(id), Ids.of(paper))).send(response);
+        documentTable.download(keep.readable(seen(id), Ids.of(paper))).send(response);
     }
 
     static String name(MultipartFile file) {

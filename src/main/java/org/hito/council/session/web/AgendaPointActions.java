@@ -17,18 +17,18 @@ import org.springframework.stereotype.Component;
 class AgendaPointActions {
 
     private final Commands commands;
-    private final AgendaAttachments papers;
+    private final AgendaAttachments agendaAttachments;
 
-    AgendaPointActions(Commands commands, AgendaAttachments papers) {
+    AgendaPointActions(Commands commands, AgendaAttachments agendaAttachments) {
         this.commands = commands;
-        this.papers = papers;
+        this.agendaAttachments = agendaAttachments;
     }
 
     /** Uploading a file is not a command. Its entry comes before the one for guests, so both are added here. */
-    List<String> at(Session session, AgendaPoint point, SessionRoles standing) {
-        PointContext context = new PointContext(new SessionContext(session, standing), point);
+    List<String> at(Session session, AgendaPoint point, SessionRoles sessionRoles) {
+        PointContext context = new PointContext(new SessionContext(session, sessionRoles), point);
         List<String> may = new ArrayList<>(commands.may(context));
-        if (papers.permission(context).isGranted()) {
+        if (agendaAttachments.permission(context).isGranted()) {
             may.add("paper");
         }
         if (commands.permits(InviteGuest.class, context)) {

@@ -74,7 +74,7 @@ class PointViews {
     }
 
     List<SessionView.PointView> of(
-            Session session, SessionRoles standing, Map<UUID, PersonView> names, Map<UUID, String> initiatives) {
+            Session session, SessionRoles sessionRoles, Map<UUID, PersonView> names, Map<UUID, String> initiatives) {
         Map<UUID, Round> voted =
                 rounds
                         .all(session.agenda().stream()
@@ -85,7 +85,7 @@ class PointViews {
                         .collect(Collectors.toMap(Round::id, Function.identity()));
         List<Guest> guests = guestsAndApologies.guests(session.id());
         return session.agenda().stream()
-                .map(point -> view(session, point, round(point, voted), standing, names, initiatives, guests))
+                .map(point -> view(session, point, round(point, voted), sessionRoles, names, initiatives, guests))
                 .toList();
     }
 
@@ -99,11 +99,11 @@ class PointViews {
             Session session,
             AgendaPoint point,
             @Nullable Round round,
-            SessionRoles standing,
+            SessionRoles sessionRoles,
             Map<UUID, PersonView> names,
             Map<UUID, String> initiatives,
             List<Guest> guests) {
-        UUID reader = standing.person();
+        UUID reader = sessionRoles.person();
         Round own = point.round() == null ? null : round;
         boolean closed = round != null && round.documentsHiddenFrom(reader);
         Tally tally = own == null ? null : own.tally();
@@ -138,7 +138,7 @@ class PointViews {
                                         it.institution(),
                                         Objects.requireNonNull(it.recusal()).kind()))
                                 .toList(),
-                own == null ? List.of() : hands(session, point, own, names, standing),
+                own == null ? List.of() : hands(session, point, own, names, sessionRoles),
                 own != null && own.seatFor(reader).filter(RollSeat::voted).isPresent(),
                 point.onlyInSession(),
                 point.place(),
@@ -154,7 +154,7 @@ class PointViews {
                         ? List.of()
                         : presentNames(session, own, it -> it.votesInRoom() && !it.voted(), names),
                 own == null || !own.open() ? List.of() : presentNames(session, own, it -> !it.votesInRoom(), names),
-                may(session, point, own, standing));
+                may(session, point, own, sessionRoles));
     }
 
     /** Returns the names of the people now present for the matching seats. */
@@ -188,15 +188,15 @@ class PointViews {
     }
 
     private List<SessionView.HandView> hands(
-            Session session, AgendaPoint point, Round round, Map<UUID, PersonView> names, SessionRoles standing) {
-        boolean told = standings.of(round).readsBallots(round) || standing.keeps();
+            Session session, AgendaPoint point, Round round, Map<UUID, PersonView> names, SessionRoles sessionRoles) {
+        boolean readsBallots = standings.of(round).readsBallots(round) || sessionRoles.keeps();
         return point.hands().stream()
-                .map(hand -> hand(session, hand, round, names, standing.person(), told))
+                .map(hand -> hand(session, hand, round, names, sessionRoles.person(), readsBallots))
                 .toList();
     }
 
     private SessionView.HandView hand(
-            Session session, ShownHand hand, Round round, Map<UUID, PersonView> names, UUID reader, boolean told) {
+            Session session, ShownHand hand, Round round, Map<UUID, PersonView> names, UUID reader, boolean readsBallots) {
         SessionSeat seat = session.seats().stream()
                 .filter(it -> it.seat().equals(hand.seat()))
                 .findFirst()
@@ -207,7 +207,7 @@ class PointViews {
                 .findFirst()
                 .orElse(seat.person());
         boolean mine = reader.equals(person);
-        boolean shown = told || mine || hand.recordedBy().equals(reader);
+        boolean shown = readsBallots || mine || hand.recordedBy().equals(reader);
         return new SessionView.HandView(
                 hand.seat(),
                 seat.institution(),
@@ -241,8 +241,8 @@ class PointViews {
     }
 
     /** The permitted actions: those of the session, plus voting, which the round decides. */
-    private List<String> may(Session session, AgendaPoint point, @Nullable Round round, SessionRoles standing) {
-        UUID reader = standing.person();
+    private List<String> may(Session session, AgendaPoint point, @Nullable Round round, SessionRoles sessionRoles) {
+        UUID reader = sessionRoles.person();
         boolean votes = point.status() == AgendaStatus.OPEN
                 && round != null
                 && session.seatFor(reader)
@@ -251,7 +251,7 @@ class PointViews {
                 && round.seatFor(reader).filter(RollSeat::mayVote).isPresent();
         return Stream.of(
                         votes ? Stream.of("vote") : Stream.<String>empty(),
-                        may.at(session, point, standing).stream(),
+                        may.at(session, point, sessionRoles).stream(),
                         point.status() == AgendaStatus.OPEN && round != null ? consents(round) : Stream.<String>empty())
                 .flatMap(it -> it)
                 .toList();
@@ -264,7 +264,7 @@ class PointViews {
                 .map(it -> commands.definition(it).route().may());
     }
 
-    private RoundView.@Nullable ChoiceView unopenedChoice(Item item, boolean papersClosed) {
-        return ChoiceViews.of(item, candidates.ineligible(item), papersClosed);
+    private RoundView.@Nullable ChoiceView unopenedChoice(Item item, boolean documentsRestricted) {
+        return ChoiceViews.of(item, candidates.ineligible(item), documentsRestricted);
     }
 }

@@ -55,7 +55,7 @@ class SessionViews {
     private final People people;
     private final CommunityCalendar calendar;
     private final Commands commands;
-    private final SessionTexts words;
+    private final SessionTexts sessionTexts;
 
     SessionViews(
             Bodies bodies,
@@ -67,7 +67,7 @@ class SessionViews {
             People people,
             CommunityCalendar calendar,
             Commands commands,
-            SessionTexts words) {
+            SessionTexts sessionTexts) {
         this.bodies = bodies;
         this.attendance = attendance;
         this.guestsAndApologies = guestsAndApologies;
@@ -77,7 +77,7 @@ class SessionViews {
         this.people = people;
         this.calendar = calendar;
         this.commands = commands;
-        this.words = words;
+        this.sessionTexts = sessionTexts;
     }
 
     List<SessionView> of(Collection<Session> sessions) {
@@ -97,7 +97,7 @@ class SessionViews {
                 .map(AgendaPoint::initiative)
                 .filter(Objects::nonNull)
                 .collect(Collectors.toSet()));
-        SessionRoles standing = context.standing();
+        SessionRoles sessionRoles = context.standing();
         Map<UUID, Apology> apologies = guestsAndApologies.apologies(session.id()).stream()
                 .collect(Collectors.toMap(Apology::seat, Function.identity()));
         int filled = (int) seats.stream().filter(it -> it.holder() != null).count();
@@ -131,9 +131,9 @@ class SessionViews {
                 body.rule().quorumOf(filled, new VoteCall(true, session.secondCall())),
                 session.grounds(),
                 seats.stream()
-                        .map(it -> line(it, names, standing, apologies.get(it.seat())))
+                        .map(it -> line(it, names, sessionRoles, apologies.get(it.seat())))
                         .toList(),
-                points.of(session, standing, names, about),
+                points.of(session, sessionRoles, names, about),
                 session.remarks().stream().map(it -> remark(it, names)).toList(),
                 may(context));
     }
@@ -164,7 +164,7 @@ class SessionViews {
     }
 
     private SessionView.SeatLine line(
-            SessionSeat seat, Map<UUID, PersonView> names, SessionRoles standing, @Nullable Apology apology) {
+            SessionSeat seat, Map<UUID, PersonView> names, SessionRoles sessionRoles, @Nullable Apology apology) {
         Function<@Nullable UUID, SessionView.@Nullable Who> named = id -> id == null ? null : who(id, names);
         return new SessionView.SeatLine(
                 seat.seat(),
@@ -185,9 +185,9 @@ class SessionViews {
                                 at(it.until()),
                                 it.remote()))
                         .toList(),
-                seat.isOf(standing.person()),
+                seat.isOf(sessionRoles.person()),
                 apology != null,
-                apology != null && (standing.runs() || apology.person().equals(standing.person()))
+                apology != null && (sessionRoles.runs() || apology.person().equals(sessionRoles.person()))
                         ? apology.grounds()
                         : null);
     }
@@ -197,7 +197,7 @@ class SessionViews {
         return new SessionView.RemarkView(
                 who(remark.by(), names),
                 calendar.at(remark.at()),
-                words.remark(remark, it -> who(it, names).name(), LocaleContextHolder.getLocale()),
+                sessionTexts.remark(remark, it -> who(it, names).name(), LocaleContextHolder.getLocale()),
                 speaker.equals(remark.by()) ? null : who(speaker, names));
     }
 

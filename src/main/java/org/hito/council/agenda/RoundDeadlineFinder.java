@@ -11,12 +11,12 @@ import org.springframework.stereotype.Component;
 
 /** Finds the open voting rounds whose deadline is in a given period, for reminders. */
 @Component
-public class RoundsClosing {
+public class RoundDeadlineFinder {
 
     private final JdbcClient jdbc;
     private final RoundList rounds;
 
-    RoundsClosing(JdbcClient jdbc, RoundList rounds) {
+    RoundDeadlineFinder(JdbcClient jdbc, RoundList rounds) {
         this.jdbc = jdbc;
         this.rounds = rounds;
     }

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 
-class SessionRollTest extends SessionFixture {
+class SessionSeatUpdaterTest extends SessionFixture {
 
     @Autowired
     SessionAccess access;

@@ -15,7 +15,7 @@ import org.springframework.transaction.annotation.Transactional;
 
 /** Withdraws an initiative's open rounds when it closes, and extends their deadlines when it resumes after a hold. */
 @Component
-public class RoundsOfInitiative {
+public class InitiativeRoundUpdater {
 
     private final RoundTable rounds;
     private final RoundWriter writer;
@@ -24,7 +24,7 @@ public class RoundsOfInitiative {
     private final CouncilAuditWriter auditLog;
     private final Clock clock;
 
-    RoundsOfInitiative(
+    InitiativeRoundUpdater(
             RoundTable rounds,
             RoundWriter writer,
             RoundProcess token,

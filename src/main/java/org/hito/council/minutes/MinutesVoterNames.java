@@ -13,7 +13,7 @@ import org.hito.council.session.AttendancePeriod;
  * Determines the name that the minutes show for each seat in a vote (its holder or a substitute), and why a seat has no
  * ballot.
  */
-record Voters(MinutesSources sources, Round round, MinutesFormatter words) {
+record MinutesVoterNames(MinutesSources sources, Round round, MinutesFormatter words) {
 
     /** Why a seat has no counted ballot. */
     enum Missing {

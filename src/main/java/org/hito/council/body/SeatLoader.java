@@ -20,13 +20,13 @@ import org.springframework.stereotype.Component;
 
 /** Loads the seat that a command changes, and checks who may sit in a body. */
 @Component
-class Seating implements SubjectLoader<SeatContext> {
+class SeatLoader implements SubjectLoader<SeatContext> {
 
     private final BodyTable table;
     private final People people;
     private final CommunityCalendar calendar;
 
-    Seating(BodyTable table, People people, CommunityCalendar calendar) {
+    SeatLoader(BodyTable table, People people, CommunityCalendar calendar) {
         this.table = table;
         this.people = people;
         this.calendar = calendar;

@@ -8,7 +8,7 @@ import org.springframework.core.annotation.Order;
 
 /** The onboarding steps for the council that decides on milestones: create it, then fill its seats. */
 @Configuration(proxyBeanMethods = false)
-class FirstCouncil {
+class CouncilSetupSteps {
 
     private static final String BODIES = "/bodies";
 

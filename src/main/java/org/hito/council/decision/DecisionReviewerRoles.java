@@ -9,7 +9,7 @@ import java.util.UUID;
  * @param chaired bodies that the user chairs today
  * @param kept initiatives whose secretary the user is
  */
-public record Reviewer(Set<UUID> chaired, Set<UUID> kept) {
+public record DecisionReviewerRoles(Set<UUID> chaired, Set<UUID> kept) {
 
     boolean mayReview(Decision decision) {
         Decision.About about = decision.initiative();

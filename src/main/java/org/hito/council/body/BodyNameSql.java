@@ -1,9 +1,9 @@
 package org.hito.council.body;
 
 /** Builds the SQL expression for the name that a council body had at a given time; the counterpart of {@link Body#nameAt}. */
-public final class BodyNames {
+public final class BodyNameSql {
 
-    private BodyNames() {}
+    private BodyNameSql() {}
 
     /** An expression for the name that {@code council_body b} had at the moment in this column. */
     public static String at(String column) {

@@ -23,13 +23,13 @@ import org.springframework.stereotype.Component;
  * the state at its end.
  */
 @Component
-class Memberships {
+class FilledSeatHistory {
 
     private static final Set<String> EVENTS = Set.of("council.session-opened", "council.session-seats-changed");
 
     private final History history;
 
-    Memberships(History history) {
+    FilledSeatHistory(History history) {
         this.history = history;
     }
 

@@ -26,7 +26,7 @@ import org.springframework.transaction.annotation.Transactional;
  */
 @Component
 @Transactional(propagation = Propagation.MANDATORY)
-public class AgendaItems {
+public class AgendaVoteTransfers {
 
     /**
      * Most matters are already decided, so the query starts from those without a round and those whose vote is open or
@@ -63,7 +63,7 @@ public class AgendaItems {
     private final ApplicationEventPublisher events;
     private final Clock clock;
 
-    AgendaItems(
+    AgendaVoteTransfers(
             JdbcClient jdbc,
             RoundTable rounds,
             RoundWriter writer,

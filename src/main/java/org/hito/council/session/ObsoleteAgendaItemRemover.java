@@ -9,14 +9,14 @@ import org.springframework.stereotype.Component;
 
 /** Removes a matter from the agendas of sessions when it no longer needs a decision. */
 @Component
-class ObsoletePoints {
+class ObsoleteAgendaItemRemover {
 
     private final JdbcClient jdbc;
     private final SessionTable sessions;
     private final LeaveOutPoint leaveOut;
     private final AgendaProposals agendaProposals;
 
-    ObsoletePoints(JdbcClient jdbc, SessionTable sessions, LeaveOutPoint leaveOut, AgendaProposals agendaProposals) {
+    ObsoleteAgendaItemRemover(JdbcClient jdbc, SessionTable sessions, LeaveOutPoint leaveOut, AgendaProposals agendaProposals) {
         this.jdbc = jdbc;
         this.sessions = sessions;
         this.leaveOut = leaveOut;

@@ -8,14 +8,14 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Serialises the text of minutes as canonical JSON (RFC 8785), so that the same text always has the same digest. */
 @Component
-public class CanonicalText {
+public class CanonicalMinutesText {
 
     /** The text of minutes in Spanish and English. */
     public record Bilingual(MinutesText es, MinutesText en) {}
 
     private final JsonMapper json;
 
-    CanonicalText(JsonMapper json) {
+    CanonicalMinutesText(JsonMapper json) {
         this.json = json;
     }
 

@@ -19,7 +19,7 @@ import org.springframework.transaction.annotation.Transactional;
 
 /** Updates the seats and the officers (chair and secretary) of sessions when the body's members or their accounts change. */
 @Component
-class SessionRoll {
+class SessionSeatUpdater {
 
     private final SessionTable table;
     private final SessionWriter writer;
@@ -30,7 +30,7 @@ class SessionRoll {
     private final Bodies bodies;
     private final Clock clock;
 
-    SessionRoll(
+    SessionSeatUpdater(
             SessionTable table,
             SessionWriter writer,
             SessionAuditWriter auditLog,

@@ -20,7 +20,7 @@ import org.springframework.stereotype.Component;
  * when the session begins.
  */
 @Component
-class DepartedSecretaries {
+class DepartedSecretaryListener {
 
     private final SessionTable table;
     private final SessionAccess access;
@@ -30,7 +30,7 @@ class DepartedSecretaries {
     private final People people;
     private final InAppNotifications inAppNotifications;
 
-    DepartedSecretaries(
+    DepartedSecretaryListener(
             SessionTable table,
             SessionAccess access,
             SessionProcess token,

@@ -11,9 +11,9 @@ import org.hito.council.rule.Outcome;
 import org.jspecify.annotations.Nullable;
 
 /** Checks that a correction to the attendance of a closed session is consistent with its recorded votes and its start. */
-public final class AttendanceEvidence {
+public final class AttendanceConsistencyCheck {
 
-    private AttendanceEvidence() {}
+    private AttendanceConsistencyCheck() {}
 
     /** Updates who was present at the count in this copy of the round. The stored round does not change. */
     public static void recount(Round round, List<SessionSeat> seats) {

@@ -11,11 +11,11 @@ import org.springframework.stereotype.Component;
  * also open to the seat's holder. It grants nothing on votes or decisions.
  */
 @Component
-class Administration {
+class BodyAdminPermission {
 
     private final People people;
 
-    Administration(People people) {
+    BodyAdminPermission(People people) {
         this.people = people;
     }
 

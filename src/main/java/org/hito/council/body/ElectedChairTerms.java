@@ -11,12 +11,12 @@ import org.springframework.transaction.annotation.Transactional;
  * stays. If they leave later, it returns to the seat that was created as the chair's.
  */
 @Component
-public class GiveChair {
+public class ElectedChairTerms {
 
     private final BodyTable table;
     private final BodyAuditWriter auditLog;
 
-    GiveChair(BodyTable table, BodyAuditWriter auditLog) {
+    ElectedChairTerms(BodyTable table, BodyAuditWriter auditLog) {
         this.table = table;
         this.auditLog = auditLog;
     }

@@ -15,14 +15,14 @@ import org.springframework.stereotype.Component;
 
 /** Assigns an initiative to its promoter council (which decides) or to its advisory council. */
 @Component
-class BodyOfInitiative {
+class InitiativeCouncilAssigner {
 
     private final PendingMatters pending;
     private final Initiatives initiatives;
     private final CouncilChangeNotifications notifications;
     private final AuditLog auditLog;
 
-    BodyOfInitiative(
+    InitiativeCouncilAssigner(
             PendingMatters pending,
             Initiatives initiatives,
             CouncilChangeNotifications notifications,

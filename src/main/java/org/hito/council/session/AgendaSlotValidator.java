@@ -6,12 +6,12 @@ import org.hito.form.FieldError;
 import org.jspecify.annotations.Nullable;
 
 /** Validates the presenter and the planned duration of an agenda point. */
-final class SlotFields {
+final class AgendaSlotValidator {
 
     private static final int MAX_PRESENTER = 120;
     private static final int MAX_MINUTES = 480;
 
-    private SlotFields() {}
+    private AgendaSlotValidator() {}
 
     static @Nullable String presenter(String field, @Nullable String sent, InputCheck check) {
         return sent == null || sent.isBlank() ? null : check.line(field, sent, MAX_PRESENTER);

@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
  * Calculates whether an open voting round can still reach its quorum or an approval with the seats that can still vote. A
  * seat that became vacant still counts in the total from which the quorum is calculated, but casts no vote.
  */
-public final class VotesLeft {
+public final class RemainingVotes {
 
     private static final TallyPolicy POLICY = new TallyPolicy();
 
-    private VotesLeft() {}
+    private RemainingVotes() {}
 
     /** The tally if exactly these seats vote; how they vote does not affect the quorum. */
     public static Tally atMost(Round round, Predicate<RollSeat> voting) {
