@@ -31,10 +31,10 @@ public class CheckFoundations {
                 .flatMap(it -> it.missing(initiative).stream())
                 .map(it -> new RuleMessage(it, List.of()))
                 .toList();
-        List<RuleMessage> told =
+        List<RuleMessage> ruleMessages =
                 missing.isEmpty() ? List.of(new RuleMessage("founding.all-there", List.of())) : missing;
         PhaseCheck check = new PhaseCheck(
-                PhaseCheck.Kind.READINESS, missing.isEmpty(), told, missing, "designed-things", List.of());
+                PhaseCheck.Kind.READINESS, missing.isEmpty(), ruleMessages, missing, "designed-things", List.of());
         checks.save(initiative, Phase.IMPLEMENTATION, round, check, List.of());
         return check.met();
     }

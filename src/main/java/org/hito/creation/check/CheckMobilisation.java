@@ -44,7 +44,7 @@ public class CheckMobilisation {
         List<RuleMessage> missing =
                 kinds.met() || entries.newest(initiative, "identify-actors").isPresent()
                         ? kinds.reasons().stream().map(RuleMessage::of).toList()
-                        : List.of(NotAssessed.of("MEMBER_KINDS"));
+                        : List.of(NotAssessedReason.of("MEMBER_KINDS"));
         PhaseCheck actorKinds =
                 new PhaseCheck(PhaseCheck.Kind.ACTOR_KINDS, kinds.met(), missing, missing, "actor-kinds", List.of());
         checks.save(initiative, Phase.MOBILISATION, round, actorKinds, Map.of("missing", kinds.missing()));
@@ -53,7 +53,7 @@ public class CheckMobilisation {
                 .<JsonNode>map(FormEntry::data)
                 .orElse(null);
         if (assessment == null) {
-            List<RuleMessage> unknown = List.of(NotAssessed.of("environment"));
+            List<RuleMessage> unknown = List.of(NotAssessedReason.of("environment"));
             checks.save(
                     initiative,
                     Phase.MOBILISATION,

@@ -39,7 +39,7 @@ public class CheckReadiness {
         var evaluation = decisions.evaluate(processDefinitionId, PhaseReadiness.DECISION, inputs);
         PhaseCheck found = PhaseReadiness.check(
                 evaluation, form -> entries.newest(initiative, form).isPresent());
-        boolean complete = found.gaps().stream().noneMatch(it -> NotAssessed.is(it.key()));
+        boolean complete = found.gaps().stream().noneMatch(it -> NotAssessedReason.is(it.key()));
         PhaseCheck readiness = complete ? found : found.precededBy(RuleMessage.of("creation.check.steps-not-entered"));
         checks.save(initiative, Phase.STRUCTURING, round, readiness, inputs);
         return readiness.met();

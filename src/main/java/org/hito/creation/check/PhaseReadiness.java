@@ -39,9 +39,9 @@ final class PhaseReadiness {
     private PhaseReadiness() {}
 
     /** @param entered newest data of a form by its id; an empty object where there is none */
-    static Map<String, Object> inputs(List<RegisteredParticipant> actors, Function<String, JsonNode> entered) {
+    static Map<String, Object> inputs(List<RegisteredParticipant> participants, Function<String, JsonNode> entered) {
         List<RegisteredParticipant> committed =
-                actors.stream().filter(it -> !it.commitments().isEmpty()).toList();
+                participants.stream().filter(it -> !it.commitments().isEmpty()).toList();
         JsonNode resources = entered.apply("secure-resources");
         JsonNode organisation = entered.apply("design-organisation");
         JsonNode governance = entered.apply("define-governance");
@@ -64,7 +64,7 @@ final class PhaseReadiness {
         inputs.put(
                 "memberKinds",
                 KindGroup.REQUIRED.size()
-                        - ParticipantKindsPolicy.check(actors.stream()
+                        - ParticipantKindsPolicy.check(participants.stream()
                                         .map(RegisteredParticipant::actor)
                                         .toList())
                                 .missing()
@@ -100,7 +100,7 @@ final class PhaseReadiness {
         String form = FORMS.get(point);
         return row.is("met") || form == null || done.test(form)
                 ? EnvironmentViability.reason(evaluation, row)
-                : NotAssessed.of(point);
+                : NotAssessedReason.of(point);
     }
 
     private static java.util.stream.Stream<JsonNode> rows(JsonNode list) {

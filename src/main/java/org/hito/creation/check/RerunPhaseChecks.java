@@ -52,7 +52,7 @@ public class RerunPhaseChecks {
         List<RuleMessage> after = checks.gaps(initiative, phase, round);
         String opened = after.stream()
                 // A correction removes no step. An earlier version of Hito stored such a point as missing.
-                .filter(it -> !before.contains(it) && !NotAssessed.is(it.key()))
+                .filter(it -> !before.contains(it) && !NotAssessedReason.is(it.key()))
                 .map(it -> it.in(messages, LocaleContextHolder.getLocale()))
                 .collect(Collectors.joining(" "));
         if (!opened.isEmpty()) {

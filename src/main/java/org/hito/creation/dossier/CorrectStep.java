@@ -43,7 +43,7 @@ class CorrectStep {
     private final RerunPhaseChecks rerunPhaseChecks;
     private final Consultations consultations;
     private final Initiatives initiatives;
-    private final ObjectProvider<CorrectionWarnings> told;
+    private final ObjectProvider<CorrectionWarnings> correctionWarnings;
 
     CorrectStep(
             Dossiers dossiers,
@@ -51,13 +51,13 @@ class CorrectStep {
             RerunPhaseChecks rerunPhaseChecks,
             Consultations consultations,
             Initiatives initiatives,
-            ObjectProvider<CorrectionWarnings> told) {
+            ObjectProvider<CorrectionWarnings> correctionWarnings) {
         this.dossiers = dossiers;
         this.forms = forms;
         this.rerunPhaseChecks = rerunPhaseChecks;
         this.consultations = consultations;
         this.initiatives = initiatives;
-        this.told = told;
+        this.correctionWarnings = correctionWarnings;
     }
 
     /** Returns the permission to correct each step of a phase, by its form. */
@@ -103,7 +103,7 @@ class CorrectStep {
         FormEntry before = found(initiative, form).entry();
         AnswersCorrected correction =
                 new AnswersCorrected(before, forms.correctionForm(before).schema(), sent, "");
-        return told.stream().flatMap(it -> it.of(correction).stream()).toList();
+        return correctionWarnings.stream().flatMap(it -> it.of(correction).stream()).toList();
     }
 
     private Dossiers.Found found(Initiative initiative, String form) {

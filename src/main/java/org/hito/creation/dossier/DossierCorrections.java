@@ -60,9 +60,9 @@ public class DossierCorrections {
                 .orElseGet(section::correctable);
     }
 
-    private String message(ProblemException refusal) {
+    private String message(ProblemException rejection) {
         Locale locale = LocaleContextHolder.getLocale();
-        return messages.getMessage(refusal.messageKey(), refusal.args(), locale);
+        return messages.getMessage(rejection.messageKey(), rejection.args(), locale);
     }
 
     /** Returns the form with its current answers, if the user may correct them now. */

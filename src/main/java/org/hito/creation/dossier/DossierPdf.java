@@ -55,8 +55,8 @@ public class DossierPdf {
                         .map(it -> new PrintedConsultation(it, dateFormatter.day(it.closedAt())))
                         .toList());
         values.put("chapters", dossier.sections().stream().map(this::chapter).toList());
-        UUID paper = UUID.nameUUIDFromBytes((frozen.id() + language.getLanguage()).getBytes(StandardCharsets.UTF_8));
-        return printer.print(new PdfSheet("creation/dossier-paper", values, language, paper, frozen.at()));
+        UUID pdfId = UUID.nameUUIDFromBytes((frozen.id() + language.getLanguage()).getBytes(StandardCharsets.UTF_8));
+        return printer.print(new PdfSheet("creation/dossier-paper", values, language, pdfId, frozen.at()));
     }
 
     private Chapter chapter(DossierView.Section section) {

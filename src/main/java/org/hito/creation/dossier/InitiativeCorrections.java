@@ -1,7 +1,7 @@
 package org.hito.creation.dossier;
 
 import java.util.UUID;
-import org.hito.creation.phase.Exclusions;
+import org.hito.creation.phase.InitiativeExcluder;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.TeamRole;
@@ -20,17 +20,17 @@ class InitiativeCorrections implements Correctable<Initiative> {
 
     private final InitiativeAccess access;
     private final CorrectRegistration registration;
-    private final Exclusions exclusions;
+    private final InitiativeExcluder initiativeExcluder;
 
-    InitiativeCorrections(InitiativeAccess access, CorrectRegistration registration, Exclusions exclusions) {
+    InitiativeCorrections(InitiativeAccess access, CorrectRegistration registration, InitiativeExcluder initiativeExcluder) {
         this.access = access;
         this.registration = registration;
-        this.exclusions = exclusions;
+        this.initiativeExcluder = initiativeExcluder;
     }
 
     @Override
     public String type() {
-        return Exclusions.TYPE;
+        return InitiativeExcluder.TYPE;
     }
 
     @Override
@@ -44,7 +44,7 @@ class InitiativeCorrections implements Correctable<Initiative> {
 
     @Override
     public Initiative lock(UUID id) {
-        return exclusions.lock(find(id).id());
+        return initiativeExcluder.lock(find(id).id());
     }
 
     @Override
@@ -69,12 +69,12 @@ class InitiativeCorrections implements Correctable<Initiative> {
 
     @Override
     public void requireUnused(Initiative initiative) {
-        exclusions.requireUnused(initiative.id());
+        initiativeExcluder.requireUnused(initiative.id());
     }
 
     @Override
     public void annul(Initiative initiative, String grounds) {
-        exclusions.annul(initiative.id(), grounds);
+        initiativeExcluder.annul(initiative.id(), grounds);
     }
 
     @Override

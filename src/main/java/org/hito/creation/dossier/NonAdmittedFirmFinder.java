@@ -24,18 +24,18 @@ public class NonAdmittedFirmFinder {
     }
 
     public List<RegisteredParticipant> of(UUID initiative, DossierView dossier) {
-        Set<String> words = new HashSet<>();
-        dossier.sections().forEach(it -> collect(it.data(), words));
+        Set<String> texts = new HashSet<>();
+        dossier.sections().forEach(it -> collect(it.data(), texts));
         return register.of(initiative).stream()
                 .filter(it -> OUTSIDE.contains(it.standing()))
-                .filter(it -> words.contains(SearchPatterns.plain(it.actor().name())))
+                .filter(it -> texts.contains(SearchPatterns.plain(it.actor().name())))
                 .toList();
     }
 
-    private static void collect(JsonNode data, Set<String> words) {
+    private static void collect(JsonNode data, Set<String> texts) {
         if (data.isString()) {
-            words.add(SearchPatterns.plain(data.asString()));
+            texts.add(SearchPatterns.plain(data.asString()));
         }
-        data.forEach(it -> collect(it, words));
+        data.forEach(it -> collect(it, texts));
     }
 }

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import org.hito.creation.check.NotAssessed;
+import org.hito.creation.check.NotAssessedReason;
 import org.hito.creation.check.PhaseCheck;
 import org.hito.creation.dossier.DossierView.Section;
 import org.hito.creation.phase.FormTitles;
@@ -182,7 +182,7 @@ public class ReadDossier {
                     PhaseCheck.Kind.valueOf(check.path("kind").asString("")),
                     check.path("met").asBoolean(false),
                     check.path("reasons").size() == 1
-                            && NotAssessed.is(check.path("reasons").path(0).asString("")),
+                            && NotAssessedReason.is(check.path("reasons").path(0).asString("")),
                     check.path("reasons")
                             .valueStream()
                             .map(it -> messages.getMessage(it.asString(""), null, it.asString(""), locale()))

@@ -32,7 +32,7 @@ import org.springframework.transaction.annotation.Transactional;
 class CorrectImportedPhase {
 
     private final InitiativeRoundUpdater rounds;
-    private final InitiativeImportTable arrivals;
+    private final InitiativeImportTable importTable;
     private final InitiativeDataImporter has;
     private final PastMilestoneDates days;
     private final Processes processes;
@@ -43,7 +43,7 @@ class CorrectImportedPhase {
 
     CorrectImportedPhase(
             InitiativeRoundUpdater rounds,
-            InitiativeImportTable arrivals,
+            InitiativeImportTable importTable,
             InitiativeDataImporter has,
             PastMilestoneDates days,
             Processes processes,
@@ -52,7 +52,7 @@ class CorrectImportedPhase {
             AuditLog auditLog,
             ImportedWorkbooks imports) {
         this.rounds = rounds;
-        this.arrivals = arrivals;
+        this.importTable = importTable;
         this.has = has;
         this.days = days;
         this.processes = processes;
@@ -92,7 +92,7 @@ class CorrectImportedPhase {
     public void execute(UUID id, InitiativeImport before, CorrectArrivalForm form) {
         Standing now = form.phase();
         Phase phase = now.phase();
-        arrivals.correctPhase(id, phase);
+        importTable.correctPhase(id, phase);
         auditLog.record(AuditEntry.of(AuditStream.initiative(id), "initiative.standing-corrected")
                 .with("standingBefore", Standing.of(before.phase()).name())
                 .with("standing", now.name())

@@ -53,7 +53,7 @@ public class CorrectInitiativeImport
 
     private static final String PHASE = "phase";
 
-    private final InitiativeImportTable arrivals;
+    private final InitiativeImportTable importTable;
     private final InitiativeAccess access;
     private final CorrectImportedPhase place;
     private final ImportCorrections corrections;
@@ -66,7 +66,7 @@ public class CorrectInitiativeImport
     private final JsonMapper json;
 
     CorrectInitiativeImport(
-            InitiativeImportTable arrivals,
+            InitiativeImportTable importTable,
             InitiativeAccess access,
             CorrectImportedPhase place,
             ImportCorrections corrections,
@@ -77,7 +77,7 @@ public class CorrectInitiativeImport
             MilestoneDateValidator dates,
             MessageSource texts,
             JsonMapper json) {
-        this.arrivals = arrivals;
+        this.importTable = importTable;
         this.access = access;
         this.place = place;
         this.corrections = corrections;
@@ -193,24 +193,24 @@ public class CorrectInitiativeImport
 
     @Override
     public Redirect redirect(InitiativeImportContext subject, InitiativeImport corrected, Redirect standard) {
-        boolean asked = corrected.confirmation() == InitiativeImport.Confirmation.ASKED;
-        return standard.notice("creation.arrival.correction." + (asked ? "asked" : "done"));
+        boolean confirmationRequested = corrected.confirmation() == InitiativeImport.Confirmation.ASKED;
+        return standard.notice("creation.arrival.correction." + (confirmationRequested ? "asked" : "done"));
     }
 
     /** Checks that past milestones are in order, and that newly planned dates follow the order of the plan. */
     private List<FieldError> wrongDays(Answers answers, Initiative initiative) {
         List<FieldError> errors = new ArrayList<>(PastMilestoneDates.orderErrors(answers));
-        Function<Phase, Optional<LocalDate>> told = phase -> answers.day(planned(phase));
+        Function<Phase, Optional<LocalDate>> enteredDay = phase -> answers.day(planned(phase));
         SortedMap<Phase, LocalDate> ahead = new TreeMap<>();
         Stream.of(Phase.values())
                 .filter(it -> answers.day("decided" + it.milestone()).isEmpty())
-                .forEach(it -> told.apply(it)
+                .forEach(it -> enteredDay.apply(it)
                         .or(() -> Optional.of(initiative.milestone(it))
                                 .filter(milestone -> !milestone.broughtIn())
                                 .map(milestone -> milestone.planned()))
                         .ifPresent(day -> ahead.put(it, day)));
         MilestonePlan plan = MilestonePlan.first(ahead);
-        ahead.forEach((phase, day) -> told.apply(phase)
+        ahead.forEach((phase, day) -> enteredDay.apply(phase)
                 .ifPresent(it -> errors.addAll(dates.outOfOrder(planned(phase), plan, phase, day, false))));
         return errors;
     }
@@ -220,6 +220,6 @@ public class CorrectInitiativeImport
     }
 
     private InitiativeImport arrival(UUID id) {
-        return arrivals.of(id).orElseThrow(InitiativeNotImported::new);
+        return importTable.of(id).orElseThrow(InitiativeNotImported::new);
     }
 }

@@ -20,7 +20,7 @@ import org.springframework.stereotype.Component;
 @Component
 public class ImportConfirmationJob {
 
-    private final InitiativeImportTable arrivals;
+    private final InitiativeImportTable importTable;
     private final RequestImportConfirmation ask;
     private final Initiatives initiatives;
     private final Bodies bodies;
@@ -28,12 +28,12 @@ public class ImportConfirmationJob {
     private Map<UUID, List<Seat>> before = Map.of();
 
     ImportConfirmationJob(
-            InitiativeImportTable arrivals,
+            InitiativeImportTable importTable,
             RequestImportConfirmation ask,
             Initiatives initiatives,
             Bodies bodies,
             CurrentUser currentUser) {
-        this.arrivals = arrivals;
+        this.importTable = importTable;
         this.ask = ask;
         this.initiatives = initiatives;
         this.bodies = bodies;
@@ -43,7 +43,7 @@ public class ImportConfirmationJob {
     @Scheduled(initialDelayString = "5m", fixedDelayString = "1h")
     public synchronized void ask() {
         Map<UUID, List<Seat>> now = new HashMap<>();
-        List<UUID> ready = arrivals.neverAsked().stream()
+        List<UUID> ready = importTable.neverAsked().stream()
                 .filter(it -> {
                     UUID council = ask.council(initiatives.get(it));
                     return council != null

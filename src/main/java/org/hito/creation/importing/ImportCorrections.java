@@ -17,11 +17,11 @@ import org.springframework.stereotype.Component;
 @Component
 class ImportCorrections {
 
-    private final InitiativeImportTable arrivals;
+    private final InitiativeImportTable importTable;
     private final AuditLog auditLog;
 
-    ImportCorrections(InitiativeImportTable arrivals, AuditLog auditLog) {
-        this.arrivals = arrivals;
+    ImportCorrections(InitiativeImportTable importTable, AuditLog auditLog) {
+        this.importTable = importTable;
         this.auditLog = auditLog;
     }
 
@@ -30,18 +30,18 @@ class ImportCorrections {
      * @return whether anything changed
      */
     boolean record(UUID id, List<PassedMilestone> before, CorrectArrivalForm form, @Nullable LocalDate launched) {
-        Map<Phase, PassedMilestone> said =
+        Map<Phase, PassedMilestone> reportedByPhase =
                 before.stream().collect(Collectors.toMap(PassedMilestone::phase, Function.identity()));
         boolean changed = false;
         for (PassedMilestone now : form.passed()) {
-            PassedMilestone was = said.remove(now.phase());
+            PassedMilestone was = reportedByPhase.remove(now.phase());
             if (was == null || !now.day().equals(was.day()) || !now.decidedBy().equals(was.decidedBy())) {
-                arrivals.correct(id, now.phase(), now.day(), now.decidedBy());
+                importTable.correct(id, now.phase(), now.day(), now.decidedBy());
                 auditLog.record(was == null ? now.entry(id) : corrected(id, was, now, form.grounds()));
                 changed = true;
             }
         }
-        for (PassedMilestone open : said.values()) {
+        for (PassedMilestone open : reportedByPhase.values()) {
             auditLog.record(entry(id, "initiative.earlier-milestone-open", open)
                     .with("decided", open.day().toString())
                     .with("decidedBy", open.decidedBy())

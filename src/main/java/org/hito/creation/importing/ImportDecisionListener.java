@@ -24,19 +24,19 @@ import org.springframework.transaction.annotation.Transactional;
 @Component
 class ImportDecisionListener {
 
-    private final InitiativeImportTable arrivals;
+    private final InitiativeImportTable importTable;
     private final SupersededDecisions supersededDecisions;
     private final Initiatives initiatives;
     private final InAppNotifications inAppNotifications;
     private final AuditLog auditLog;
 
     ImportDecisionListener(
-            InitiativeImportTable arrivals,
+            InitiativeImportTable importTable,
             SupersededDecisions supersededDecisions,
             Initiatives initiatives,
             InAppNotifications inAppNotifications,
             AuditLog auditLog) {
-        this.arrivals = arrivals;
+        this.importTable = importTable;
         this.supersededDecisions = supersededDecisions;
         this.initiatives = initiatives;
         this.inAppNotifications = inAppNotifications;
@@ -47,7 +47,7 @@ class ImportDecisionListener {
     @Transactional(propagation = Propagation.MANDATORY)
     public void on(RoundClosed event) {
         if (event.kind() == ItemKind.STRATEGIC) {
-            arrivals.ofItem(event.item()).or(() -> again(event.item())).ifPresent(it -> decide(it, event.outcome()));
+            importTable.ofItem(event.item()).or(() -> again(event.item())).ifPresent(it -> decide(it, event.outcome()));
         }
     }
 
@@ -55,9 +55,9 @@ class ImportDecisionListener {
     private Optional<InitiativeImport> again(UUID item) {
         return Optional.ofNullable(
                         supersededDecisions.of(List.of(item)).earlier().get(item))
-                .flatMap(it -> arrivals.ofItem(it.item()))
+                .flatMap(it -> importTable.ofItem(it.item()))
                 .map(it -> {
-                    arrivals.confirmationRequested(it.initiative(), item);
+                    importTable.confirmationRequested(it.initiative(), item);
                     return it;
                 });
     }
@@ -66,7 +66,7 @@ class ImportDecisionListener {
         boolean confirmed = outcome == Outcome.APPROVED || outcome == Outcome.APPROVED_WITH_CONDITIONS;
         InitiativeImport.Confirmation now =
                 confirmed ? InitiativeImport.Confirmation.CONFIRMED : InitiativeImport.Confirmation.REFUSED;
-        arrivals.settled(initiativeImport.initiative(), now);
+        importTable.settled(initiativeImport.initiative(), now);
         UUID id = initiativeImport.initiative();
         String event = "initiative.arrival-" + now.name().toLowerCase(Locale.ROOT);
         auditLog.record(AuditEntry.of(AuditStream.initiative(id), event));

@@ -28,7 +28,7 @@ import tools.jackson.databind.node.ObjectNode;
 class ImportInitiative {
 
     private final Initiatives initiatives;
-    private final InitiativeImportTable arrivals;
+    private final InitiativeImportTable importTable;
     private final InitiativeDataImporter has;
     private final Processes processes;
     private final LifecycleTransition turn;
@@ -38,7 +38,7 @@ class ImportInitiative {
 
     ImportInitiative(
             Initiatives initiatives,
-            InitiativeImportTable arrivals,
+            InitiativeImportTable importTable,
             InitiativeDataImporter has,
             Processes processes,
             LifecycleTransition turn,
@@ -46,7 +46,7 @@ class ImportInitiative {
             PastMilestoneDates days,
             Clock clock) {
         this.initiatives = initiatives;
-        this.arrivals = arrivals;
+        this.importTable = importTable;
         this.has = has;
         this.processes = processes;
         this.turn = turn;
@@ -67,7 +67,7 @@ class ImportInitiative {
                         form.launchedOn(),
                         director)
                 .id();
-        arrivals.add(id, phase, director, clock.instant());
+        importTable.add(id, phase, director, clock.instant());
         auditLog.record(AuditEntry.of(AuditStream.initiative(id), "initiative.brought-in")
                 .with("standing", form.phase().name())
                 .with(
@@ -75,7 +75,7 @@ class ImportInitiative {
                         form.launchedOn() == null ? null : form.launchedOn().toString())
                 .with("data", data));
         passed.forEach(it -> {
-            arrivals.saveMilestone(id, it);
+            importTable.saveMilestone(id, it);
             auditLog.record(it.entry(id));
         });
         has.importData(id, form, data);

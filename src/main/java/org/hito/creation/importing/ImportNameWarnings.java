@@ -44,12 +44,12 @@ public class ImportNameWarnings {
         Stream<String> here = initiatives.activeWithName(data.path("name").asString("")).stream()
                 .filter(it -> access.sight(it) != Sight.NONE)
                 .map(it -> text("creation.arrival.known.initiative", it.name(), it.reference()));
-        Set<String> actors = names(data.path("actors"), "name")
+        Set<String> participantNames = names(data.path("actors"), "name")
                 .map(ImportNameWarnings::plain)
                 .collect(Collectors.toSet());
         Stream<String> nobody = Stream.concat(
                         names(data.path("commitments"), "actor"), names(data.path("cash"), "contributor"))
-                .filter(it -> !actors.contains(plain(it)))
+                .filter(it -> !participantNames.contains(plain(it)))
                 .filter(it -> organisations.similar(it).stream()
                         .noneMatch(known -> plain(known.name()).equals(plain(it))))
                 .distinct()
@@ -63,9 +63,9 @@ public class ImportNameWarnings {
     public List<String> otherNames(ObjectNode data) {
         Map<String, String> holders = new HashMap<>();
         List<String> warnings = new ArrayList<>();
-        for (JsonNode actor : data.path("actors")) {
-            String name = actor.path("name").asString("");
-            TaxId.read(actor.path("taxId").asString(""))
+        for (JsonNode participant : data.path("actors")) {
+            String name = participant.path("name").asString("");
+            TaxId.read(participant.path("taxId").asString(""))
                     .map(taxId -> holders.computeIfAbsent(
                             taxId.written(), it -> organisations.withTaxId(it).orElse(name)))
                     .filter(holder -> !plain(holder).equals(plain(name)))

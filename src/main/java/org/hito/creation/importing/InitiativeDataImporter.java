@@ -67,11 +67,11 @@ class InitiativeDataImporter {
     void importData(UUID initiative, BringInInitiativeForm form, ObjectNode data) {
         registrations.save(initiative, forms.latest(Registrations.FORM), registration(form, data));
         UnaryOperator<String> registered = registerTaxIds(initiative, form);
-        List<OrganisationFacts> actors = orEmpty(form.actors()).stream()
+        List<OrganisationFacts> participants = orEmpty(form.actors()).stream()
                 .map(it -> it.facts(registered.apply(it.name())))
                 .toList();
-        if (!actors.isEmpty()) {
-            register.register(initiative, actors);
+        if (!participants.isEmpty()) {
+            register.register(initiative, participants);
             saveAnswers(initiative, "identify-actors", "actors", asRegistered(data.path("actors"), "name", registered));
         }
         List<Commitment> commitments = orEmpty(form.commitments()).stream()
@@ -121,11 +121,11 @@ class InitiativeDataImporter {
     /** Registers the participants that have a tax id. The result maps their names in the form to their names in the register. */
     private UnaryOperator<String> registerTaxIds(UUID initiative, BringInInitiativeForm form) {
         Map<String, String> names = new HashMap<>();
-        for (BringInInitiativeForm.ParticipantRow actor : orEmpty(form.actors())) {
-            Optional.ofNullable(actor.taxId())
+        for (BringInInitiativeForm.ParticipantRow participant : orEmpty(form.actors())) {
+            Optional.ofNullable(participant.taxId())
                     .flatMap(TaxId::read)
-                    .map(it -> taxIds.register(actor.facts(actor.name()), it.taxId(), initiative))
-                    .ifPresent(it -> names.put(NameNormaliser.withoutLegalForm(actor.name()), it));
+                    .map(it -> taxIds.register(participant.facts(participant.name()), it.taxId(), initiative))
+                    .ifPresent(it -> names.put(NameNormaliser.withoutLegalForm(participant.name()), it));
         }
         return name -> names.getOrDefault(NameNormaliser.withoutLegalForm(name), name);
     }

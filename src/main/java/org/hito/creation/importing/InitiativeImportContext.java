@@ -27,18 +27,18 @@ public record InitiativeImportContext(Initiative initiative, @Nullable Initiativ
     static class Loader implements SubjectLoader<InitiativeImportContext> {
 
         private final InitiativeAccess access;
-        private final InitiativeImportTable arrivals;
+        private final InitiativeImportTable importTable;
 
-        Loader(InitiativeAccess access, InitiativeImportTable arrivals) {
+        Loader(InitiativeAccess access, InitiativeImportTable importTable) {
             this.access = access;
-            this.arrivals = arrivals;
+            this.importTable = importTable;
         }
 
         @Override
         public InitiativeImportContext find(Target target) {
             Initiative initiative = access.visible(target.id("problem.initiative-not-found"));
             return new InitiativeImportContext(
-                    initiative, arrivals.of(initiative.id()).orElse(null));
+                    initiative, importTable.of(initiative.id()).orElse(null));
         }
 
         @Override

@@ -36,19 +36,19 @@ import tools.jackson.databind.node.ObjectNode;
 @CommandForm(title = "creation.arrival.minutes", lead = "creation.arrival.minutes.lead")
 public class RecordMinutes implements FormCommand<InitiativeImportContext, PassedMilestone> {
 
-    private final InitiativeImportTable arrivals;
+    private final InitiativeImportTable importTable;
     private final InitiativeAccess access;
     private final AuditLog auditLog;
     private final MessageSource texts;
     private final JsonMapper json;
 
     RecordMinutes(
-            InitiativeImportTable arrivals,
+            InitiativeImportTable importTable,
             InitiativeAccess access,
             AuditLog auditLog,
             MessageSource texts,
             JsonMapper json) {
-        this.arrivals = arrivals;
+        this.importTable = importTable;
         this.access = access;
         this.auditLog = auditLog;
         this.texts = texts;
@@ -109,7 +109,7 @@ public class RecordMinutes implements FormCommand<InitiativeImportContext, Passe
                 form.decidedBy().strip(),
                 form.minutes().strip(),
                 List.copyOf(files));
-        arrivals.saveMilestone(id, after);
+        importTable.saveMilestone(id, after);
         auditLog.record(AuditEntry.of(AuditStream.initiative(id), "initiative.earlier-minutes")
                 .with("milestone", after.phase().milestone())
                 .with("decidedBy", after.decidedBy())

@@ -43,7 +43,7 @@ import org.springframework.transaction.annotation.Transactional;
 public class RequestImportConfirmation
         implements ButtonCommand<InitiativeImportContext, InitiativeImport>, TitleTemplates {
 
-    private final InitiativeImportTable arrivals;
+    private final InitiativeImportTable importTable;
     private final Initiatives initiatives;
     private final InitiativeAccess access;
     private final InitiativeDefaults around;
@@ -55,7 +55,7 @@ public class RequestImportConfirmation
     private final ImportQuestions questions;
 
     RequestImportConfirmation(
-            InitiativeImportTable arrivals,
+            InitiativeImportTable importTable,
             Initiatives initiatives,
             InitiativeAccess access,
             InitiativeDefaults around,
@@ -65,7 +65,7 @@ public class RequestImportConfirmation
             MessageSource texts,
             ImportedWorkbooks imports,
             ImportQuestions questions) {
-        this.arrivals = arrivals;
+        this.importTable = importTable;
         this.initiatives = initiatives;
         this.access = access;
         this.around = around;
@@ -96,7 +96,7 @@ public class RequestImportConfirmation
         InitiativeImportContext locked = initiatives.change(id, it -> {
             // Checked again under the lock, so that two requests cannot both open a vote.
             InitiativeImportContext current =
-                    new InitiativeImportContext(it, arrivals.of(id).orElse(null));
+                    new InitiativeImportContext(it, importTable.of(id).orElse(null));
             permission(current).require();
             it.decidedBy(Objects.requireNonNull(council(it)));
             return current;
@@ -106,7 +106,7 @@ public class RequestImportConfirmation
         } else {
             questions.askToConfirm(locked.initiative(), unasked(id));
         }
-        return arrivals.of(id).orElseThrow();
+        return importTable.of(id).orElseThrow();
     }
 
     private List<ImportedWorkbook> unasked(UUID initiative) {
@@ -125,7 +125,7 @@ public class RequestImportConfirmation
     public void imported(UUID id, UUID batch, List<String> decisions) {
         ImportedWorkbook past = imports.add(batch, id, String.join("\n", decisions));
         Initiative initiative = initiatives.get(id);
-        InitiativeImport initiativeImport = arrivals.of(id).orElseThrow();
+        InitiativeImport initiativeImport = importTable.of(id).orElseThrow();
         if (initiativeImport.confirmation() != InitiativeImport.Confirmation.OPEN) {
             questions.askToConfirm(initiative, List.of(past));
         } else if (initiative.body() != null) {
@@ -140,7 +140,7 @@ public class RequestImportConfirmation
             UUID council = council(it);
             boolean waits = council != null
                     && it.status().work().isGranted()
-                    && arrivals.of(id).orElseThrow().confirmation() == InitiativeImport.Confirmation.OPEN;
+                    && importTable.of(id).orElseThrow().confirmation() == InitiativeImport.Confirmation.OPEN;
             if (waits) {
                 it.decidedBy(Objects.requireNonNull(council));
             }
@@ -158,7 +158,7 @@ public class RequestImportConfirmation
 
     @Transactional(propagation = Propagation.MANDATORY)
     public void ask(UUID id) {
-        putToVote(initiatives.get(id), arrivals.of(id).orElseThrow());
+        putToVote(initiatives.get(id), importTable.of(id).orElseThrow());
     }
 
     private void putToVote(Initiative initiative, InitiativeImport initiativeImport) {
@@ -181,11 +181,11 @@ public class RequestImportConfirmation
                 List.of(),
                 initiative.directing(),
                 initiativeImport.item()));
-        arrivals.confirmationRequested(id, item);
+        importTable.confirmationRequested(id, item);
         included.forEach(it -> imports.update(it, InitiativeImport.Confirmation.ASKED, item));
-        AuditEntry asked = AuditEntry.of(AuditStream.initiative(id), "initiative.confirmation-asked")
+        AuditEntry requestEntry = AuditEntry.of(AuditStream.initiative(id), "initiative.confirmation-asked")
                 .with("item", item.toString());
-        auditLog.record(InitiativeBodies.withBodies(asked, initiative));
+        auditLog.record(InitiativeBodies.withBodies(requestEntry, initiative));
     }
 
     private String text(InitiativeImport initiativeImport, List<ImportedWorkbook> included) {

@@ -13,17 +13,17 @@ import org.springframework.stereotype.Component;
 @Order(0)
 class UnconfirmedImportBanner implements OverviewFollowUps {
 
-    private final InitiativeImportTable arrivals;
+    private final InitiativeImportTable importTable;
     private final MessageSource texts;
 
-    UnconfirmedImportBanner(InitiativeImportTable arrivals, MessageSource texts) {
-        this.arrivals = arrivals;
+    UnconfirmedImportBanner(InitiativeImportTable importTable, MessageSource texts) {
+        this.importTable = importTable;
         this.texts = texts;
     }
 
     @Override
     public List<Line> beside(Initiative initiative) {
-        return arrivals.of(initiative.id()).stream()
+        return importTable.of(initiative.id()).stream()
                 .filter(it -> it.confirmation() != InitiativeImport.Confirmation.CONFIRMED)
                 .map(it -> new Line(
                         text("creation.arrival.title"),

@@ -72,9 +72,9 @@ class WorkbookDecisionListener {
             return;
         }
         boolean approved = event.outcome() == Outcome.APPROVED || event.outcome() == Outcome.APPROVED_WITH_CONDITIONS;
-        UUID asked = imports.ofItem(event.item()).isEmpty() ? earlier(event.item()) : event.item();
-        for (ImportedWorkbook past : imports.ofItem(asked)) {
-            if (asked.equals(past.annulmentItem())) {
+        UUID itemId = imports.ofItem(event.item()).isEmpty() ? earlier(event.item()) : event.item();
+        for (ImportedWorkbook past : imports.ofItem(itemId)) {
+            if (itemId.equals(past.annulmentItem())) {
                 decideAnnulment(past, approved);
             } else {
                 imports.update(

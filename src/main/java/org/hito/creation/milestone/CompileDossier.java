@@ -144,7 +144,7 @@ public class CompileDossier {
     private List<String> firms(UUID initiative) {
         return register.of(initiative).stream()
                 .map(RegisteredParticipant::actor)
-                .filter(actor -> actor.kind() == ActorKind.FIRM)
+                .filter(participant -> participant.kind() == ActorKind.FIRM)
                 .map(ClusterParticipant::name)
                 .toList();
     }

@@ -18,7 +18,7 @@ import org.hito.creation.phase.LifecycleTransition;
 import org.hito.creation.phase.PhaseEndRecorder;
 import org.hito.creation.phase.Remarks;
 import org.hito.creation.phase.Reopening;
-import org.hito.creation.phase.Reopenings;
+import org.hito.creation.phase.ReopenedMilestones;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeFormalised;
 import org.hito.initiative.InitiativeStatus;
@@ -43,7 +43,7 @@ class MilestoneDecisionListener {
     private final InitiativeRoundUpdater rounds;
     private final Remarks remarks;
     private final PhaseEndRecorder ends;
-    private final Reopenings reopenings;
+    private final ReopenedMilestones reopenedMilestones;
     private final LifecycleTransition turn;
     private final AuditLog auditLog;
 
@@ -53,7 +53,7 @@ class MilestoneDecisionListener {
             InitiativeRoundUpdater rounds,
             Remarks remarks,
             PhaseEndRecorder ends,
-            Reopenings reopenings,
+            ReopenedMilestones reopenedMilestones,
             LifecycleTransition turn,
             AuditLog auditLog) {
         this.initiatives = initiatives;
@@ -61,7 +61,7 @@ class MilestoneDecisionListener {
         this.rounds = rounds;
         this.remarks = remarks;
         this.ends = ends;
-        this.reopenings = reopenings;
+        this.reopenedMilestones = reopenedMilestones;
         this.turn = turn;
         this.auditLog = auditLog;
     }
@@ -92,7 +92,7 @@ class MilestoneDecisionListener {
                 .with("decidedAt", event.at().toString())
                 .with("remarks", remarks.fingerprint(initiative, phase, round))
                 .with("item", event.item().toString()));
-        Optional<Reopening> reopening = reopenings.ofItem(event.item());
+        Optional<Reopening> reopening = reopenedMilestones.ofItem(event.item());
         if (reopening.isPresent()) {
             decidedAgain(decided, outcome, reopening.get(), event);
             return;
@@ -113,7 +113,7 @@ class MilestoneDecisionListener {
         if (outcome == MilestoneStatus.RETURNED) {
             return;
         }
-        reopenings.ended(reopening.condition(), event.at());
+        reopenedMilestones.ended(reopening.condition(), event.at());
         if (initiative.status() == InitiativeStatus.CLOSED) {
             ends.closed(initiative.id());
             turn.announce(new InitiativeWithdrawn(initiative.id()));
@@ -135,8 +135,8 @@ class MilestoneDecisionListener {
 
     private void adjourned(UUID item, boolean held) {
         frozen.ofItem(item)
-                .ifPresent(asked -> initiatives.change(asked.initiative(), it -> {
-                    it.adjourned(asked.phase(), held);
+                .ifPresent(frozenDossier -> initiatives.change(frozenDossier.initiative(), it -> {
+                    it.adjourned(frozenDossier.phase(), held);
                     return it;
                 }));
     }

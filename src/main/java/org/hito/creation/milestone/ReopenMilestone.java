@@ -11,7 +11,7 @@ import org.hito.council.condition.ConditionList;
 import org.hito.council.item.ItemKind;
 import org.hito.creation.phase.PhaseModels;
 import org.hito.creation.phase.Reopening;
-import org.hito.creation.phase.Reopenings;
+import org.hito.creation.phase.ReopenedMilestones;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.InitiativeWithdrawn;
 import org.hito.initiative.Initiatives;
@@ -31,7 +31,7 @@ import org.springframework.transaction.annotation.Transactional;
 public class ReopenMilestone {
 
     private final Initiatives initiatives;
-    private final Reopenings reopenings;
+    private final ReopenedMilestones reopenedMilestones;
     private final CompileDossier compileDossier;
     private final ConditionList conditions;
     private final Processes processes;
@@ -40,14 +40,14 @@ public class ReopenMilestone {
 
     ReopenMilestone(
             Initiatives initiatives,
-            Reopenings reopenings,
+            ReopenedMilestones reopenedMilestones,
             CompileDossier compileDossier,
             ConditionList conditions,
             Processes processes,
             AuditLog auditLog,
             Clock clock) {
         this.initiatives = initiatives;
-        this.reopenings = reopenings;
+        this.reopenedMilestones = reopenedMilestones;
         this.compileDossier = compileDossier;
         this.conditions = conditions;
         this.processes = processes;
@@ -61,7 +61,7 @@ public class ReopenMilestone {
         UUID initiative = event.initiative();
         Phase phase = event.phase();
         if (event.kind() == ItemKind.MILESTONE && initiative != null && phase != null && canReopen(initiative, phase)) {
-            reopenings.add(
+            reopenedMilestones.add(
                     new Reopening(event.condition(), initiative, phase, event.text(), event.due(), null),
                     clock.instant());
             auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "initiative.milestone-reopened")
@@ -83,22 +83,22 @@ public class ReopenMilestone {
     @Transactional(propagation = Propagation.MANDATORY)
     public UUID resubmit(UUID condition) {
         UUID item = compileDossier.resubmit(
-                reopenings.get(condition), conditions.ofTask(condition).item());
-        reopenings.asked(condition, item);
+                reopenedMilestones.get(condition), conditions.ofTask(condition).item());
+        reopenedMilestones.asked(condition, item);
         return item;
     }
 
     /** Stores the director's answer after the council returned the milestone. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void answer(UUID condition, String answer) {
-        reopenings.answered(condition, answer);
+        reopenedMilestones.answered(condition, answer);
     }
 
     @EventListener
     @Transactional(propagation = Propagation.MANDATORY)
     public void on(InitiativeWithdrawn event) {
-        for (Reopening reopening : reopenings.open(event.initiative())) {
-            reopenings.ended(reopening.condition(), clock.instant());
+        for (Reopening reopening : reopenedMilestones.open(event.initiative())) {
+            reopenedMilestones.ended(reopening.condition(), clock.instant());
             processes.sendMessage(
                     "initiative.withdrawn",
                     PhaseModels.REOPENING,

@@ -21,12 +21,12 @@ public class SubmissionSummaryDraft {
 
     private final Initiatives initiatives;
     private final Dossiers dossiers;
-    private final ReturnedPhase phases;
+    private final ReturnedMilestoneLoader phases;
     private final MessageSource messages;
     private final JsonMapper json;
 
     SubmissionSummaryDraft(
-            Initiatives initiatives, Dossiers dossiers, ReturnedPhase phases, MessageSource messages, JsonMapper json) {
+            Initiatives initiatives, Dossiers dossiers, ReturnedMilestoneLoader phases, MessageSource messages, JsonMapper json) {
         this.initiatives = initiatives;
         this.dossiers = dossiers;
         this.phases = phases;

@@ -28,14 +28,14 @@ import org.hito.platform.Permission;
 public class HoldInitiative implements InputCommand<Initiative, ReasonAndDateRequest, None> {
 
     private final LifecycleTransition turn;
-    private final Holds holds;
+    private final InitiativeHolds initiativeHolds;
     private final AuditLog auditLog;
     private final Clock clock;
     private final InitiativeAccess access;
 
-    HoldInitiative(LifecycleTransition turn, Holds holds, AuditLog auditLog, Clock clock, InitiativeAccess access) {
+    HoldInitiative(LifecycleTransition turn, InitiativeHolds initiativeHolds, AuditLog auditLog, Clock clock, InitiativeAccess access) {
         this.turn = turn;
-        this.holds = holds;
+        this.initiativeHolds = initiativeHolds;
         this.auditLog = auditLog;
         this.clock = clock;
         this.access = access;
@@ -62,7 +62,7 @@ public class HoldInitiative implements InputCommand<Initiative, ReasonAndDateReq
             return it;
         });
         Instant now = clock.instant();
-        holds.begin(initiative, now);
+        initiativeHolds.begin(initiative, now);
         auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "initiative.held")
                 .with("grounds", grounds)
                 .with("until", until == null ? null : until.toString())

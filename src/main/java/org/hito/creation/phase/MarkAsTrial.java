@@ -27,12 +27,12 @@ import org.hito.workflow.task.InAppNotifications;
 @Irreversible("confirm.mark-as-trial")
 class MarkAsTrial implements InputCommand<Initiative, ReasonRequest, None> {
 
-    private final Exclusions exclusions;
+    private final InitiativeExcluder initiativeExcluder;
     private final InitiativeAccess access;
     private final InAppNotifications inAppNotifications;
 
-    MarkAsTrial(Exclusions exclusions, InitiativeAccess access, InAppNotifications inAppNotifications) {
-        this.exclusions = exclusions;
+    MarkAsTrial(InitiativeExcluder initiativeExcluder, InitiativeAccess access, InAppNotifications inAppNotifications) {
+        this.initiativeExcluder = initiativeExcluder;
         this.access = access;
         this.inAppNotifications = inAppNotifications;
     }
@@ -53,9 +53,9 @@ class MarkAsTrial implements InputCommand<Initiative, ReasonRequest, None> {
     public None execute(Initiative subject, ReasonRequest input, InputCheck check) {
         String grounds = check.grounds(input.grounds());
         check.validate();
-        Initiative initiative = exclusions.lock(subject.id());
+        Initiative initiative = initiativeExcluder.lock(subject.id());
         precondition(initiative).require();
-        exclusions.markAsTrial(initiative.id(), grounds);
+        initiativeExcluder.markAsTrial(initiative.id(), grounds);
         UUID council = initiative.body();
         if (council != null) {
             inAppNotifications.put(

@@ -273,8 +273,8 @@ class PhaseRecords implements RecordDeclaration {
     private static final class Descriptions implements Reading {
 
         @Override
-        public @Nullable Object of(String event, @Nullable Object told) {
-            return told == null || ErasureTerms.areMarkedIn(told.toString()) ? UNTOLD : told;
+        public @Nullable Object of(String event, @Nullable Object logged) {
+            return logged == null || ErasureTerms.areMarkedIn(logged.toString()) ? UNTOLD : logged;
         }
 
         @Override

@@ -37,7 +37,7 @@ public class ResumeInitiative implements InputCommand<Initiative, ReasonAndDateR
 
     private final LifecycleTransition turn;
     private final Initiatives initiatives;
-    private final Holds holds;
+    private final InitiativeHolds initiativeHolds;
     private final ReplanMilestone replan;
     private final SuspendWork work;
     private final AuditLog auditLog;
@@ -47,7 +47,7 @@ public class ResumeInitiative implements InputCommand<Initiative, ReasonAndDateR
     ResumeInitiative(
             LifecycleTransition turn,
             Initiatives initiatives,
-            Holds holds,
+            InitiativeHolds initiativeHolds,
             ReplanMilestone replan,
             SuspendWork work,
             AuditLog auditLog,
@@ -55,7 +55,7 @@ public class ResumeInitiative implements InputCommand<Initiative, ReasonAndDateR
             InitiativeAccess access) {
         this.turn = turn;
         this.initiatives = initiatives;
-        this.holds = holds;
+        this.initiativeHolds = initiativeHolds;
         this.replan = replan;
         this.work = work;
         this.auditLog = auditLog;
@@ -113,7 +113,7 @@ public class ResumeInitiative implements InputCommand<Initiative, ReasonAndDateR
     private void lift(Initiative resumed, @Nullable String grounds) {
         UUID initiative = resumed.id();
         Instant now = clock.instant();
-        Instant since = holds.end(initiative, now).orElse(now);
+        Instant since = initiativeHolds.end(initiative, now).orElse(now);
         Duration heldFor = Duration.between(since, now);
         auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "initiative.resumed")
                 .with("grounds", grounds)

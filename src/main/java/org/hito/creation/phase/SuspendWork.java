@@ -13,18 +13,18 @@ public class SuspendWork {
 
     private final Processes processes;
     private final TaskOperations tasks;
-    private final Reopenings reopenings;
+    private final ReopenedMilestones reopenedMilestones;
 
-    SuspendWork(Processes processes, TaskOperations tasks, Reopenings reopenings) {
+    SuspendWork(Processes processes, TaskOperations tasks, ReopenedMilestones reopenedMilestones) {
         this.processes = processes;
-        this.reopenings = reopenings;
+        this.reopenedMilestones = reopenedMilestones;
         this.tasks = tasks;
     }
 
     @Transactional(propagation = Propagation.MANDATORY)
     public void execute(UUID initiative) {
         processes.suspendBelow(PhaseModels.LIFECYCLE, initiative.toString());
-        reopenings
+        reopenedMilestones
                 .open(initiative)
                 .forEach(it -> processes.suspendBelow(
                         PhaseModels.REOPENING, it.condition().toString()));
@@ -34,7 +34,7 @@ public class SuspendWork {
     @Transactional(propagation = Propagation.MANDATORY)
     public void resume(UUID initiative) {
         processes.activateBelow(PhaseModels.LIFECYCLE, initiative.toString());
-        reopenings
+        reopenedMilestones
                 .open(initiative)
                 .forEach(it -> processes.activateBelow(
                         PhaseModels.REOPENING, it.condition().toString()));

@@ -31,7 +31,7 @@ import org.hito.platform.StateConflict;
 public class WithdrawInitiative implements InputCommand<Initiative, ReasonAndDateRequest, None> {
 
     private final LifecycleTransition turn;
-    private final Holds holds;
+    private final InitiativeHolds initiativeHolds;
     private final PhaseEndRecorder ends;
     private final AuditLog auditLog;
     private final Clock clock;
@@ -39,13 +39,13 @@ public class WithdrawInitiative implements InputCommand<Initiative, ReasonAndDat
 
     WithdrawInitiative(
             LifecycleTransition turn,
-            Holds holds,
+            InitiativeHolds initiativeHolds,
             PhaseEndRecorder ends,
             AuditLog auditLog,
             Clock clock,
             InitiativeAccess access) {
         this.turn = turn;
-        this.holds = holds;
+        this.initiativeHolds = initiativeHolds;
         this.ends = ends;
         this.auditLog = auditLog;
         this.clock = clock;
@@ -78,7 +78,7 @@ public class WithdrawInitiative implements InputCommand<Initiative, ReasonAndDat
             it.withdraw(clock.instant());
             return phase;
         });
-        holds.end(initiative, clock.instant());
+        initiativeHolds.end(initiative, clock.instant());
         auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "initiative.withdrawn")
                 .with("grounds", grounds));
         running.ifPresent(it -> ends.left(initiative, it));

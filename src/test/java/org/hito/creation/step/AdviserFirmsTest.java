@@ -63,7 +63,7 @@ class AdviserFirmsTest {
     AdvisorySeats seats;
 
     @Autowired
-    OrganisationDraft draft;
+    OrganisationFormPrefill draft;
 
     @Autowired
     Tokens tokens;

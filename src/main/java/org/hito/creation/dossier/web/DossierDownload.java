@@ -20,17 +20,17 @@ import org.springframework.stereotype.Component;
 class DossierDownload {
 
     private final VisibleDossiers dossiers;
-    private final DossierPdf paper;
+    private final DossierPdf dossierPdf;
 
-    DossierDownload(VisibleDossiers dossiers, DossierPdf paper) {
+    DossierDownload(VisibleDossiers dossiers, DossierPdf dossierPdf) {
         this.dossiers = dossiers;
-        this.paper = paper;
+        this.dossierPdf = dossierPdf;
     }
 
     ResponseEntity<byte[]> of(String id, @Nullable String phase, @Nullable Integer round) {
         Initiative initiative = dossiers.initiative(Ids.ofInitiative(id));
-        Phase asked = phase == null || phase.isEmpty() ? null : DossierApi.phase(phase);
-        FrozenDossier dossier = dossiers.frozen(initiative, asked, round);
+        Phase requestedPhase = phase == null || phase.isEmpty() ? null : DossierApi.phase(phase);
+        FrozenDossier dossier = dossiers.frozen(initiative, requestedPhase, round);
         return ResponseEntity.ok()
                 .contentType(MediaType.APPLICATION_PDF)
                 .header(
@@ -48,6 +48,6 @@ class DossierDownload {
                                         StandardCharsets.UTF_8)
                                 .build()
                                 .toString())
-                .body(paper.print(initiative, dossier));
+                .body(dossierPdf.print(initiative, dossier));
     }
 }

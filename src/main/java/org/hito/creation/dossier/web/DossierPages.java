@@ -6,7 +6,7 @@ import org.hito.creation.dossier.DossierView;
 import org.hito.creation.dossier.FrozenDossier;
 import org.hito.creation.dossier.NonAdmittedFirmFinder;
 import org.hito.creation.dossier.VisibleDossiers;
-import org.hito.creation.phase.VoteWait;
+import org.hito.creation.phase.VoteDelayMessages;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.initiative.Phase;
@@ -27,19 +27,19 @@ class DossierPages {
     private final NonAdmittedFirmFinder outside;
     private final InitiativeFrames frames;
     private final DossierDownload download;
-    private final VoteWait voteWait;
+    private final VoteDelayMessages voteDelayMessages;
 
     DossierPages(
             VisibleDossiers dossiers,
             NonAdmittedFirmFinder outside,
             InitiativeFrames frames,
             DossierDownload download,
-            VoteWait voteWait) {
+            VoteDelayMessages voteDelayMessages) {
         this.dossiers = dossiers;
         this.outside = outside;
         this.frames = frames;
         this.download = download;
-        this.voteWait = voteWait;
+        this.voteDelayMessages = voteDelayMessages;
     }
 
     @GetMapping("/initiatives/{id}/dossier")
@@ -94,7 +94,7 @@ class DossierPages {
         model.addAttribute(
                 "voteWait",
                 shown.filter(it -> seesWork && dossier != null && dossier.hasSubmissionForm())
-                        .flatMap(it -> voteWait.afterSubmission(initiative.id(), it))
+                        .flatMap(it -> voteDelayMessages.afterSubmission(initiative.id(), it))
                         .orElse(null));
         model.addAttribute(
                 "submissions",

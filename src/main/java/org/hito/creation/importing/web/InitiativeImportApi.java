@@ -62,11 +62,11 @@ class InitiativeImportApi {
     }
 
     private final InitiativeAccess access;
-    private final InitiativeImportTable arrivals;
+    private final InitiativeImportTable importTable;
 
-    InitiativeImportApi(InitiativeAccess access, InitiativeImportTable arrivals) {
+    InitiativeImportApi(InitiativeAccess access, InitiativeImportTable importTable) {
         this.access = access;
-        this.arrivals = arrivals;
+        this.importTable = importTable;
     }
 
     @GetMapping("/{id}/arrival")
@@ -75,7 +75,7 @@ class InitiativeImportApi {
             summary = "Read the earlier history of an initiative that was brought in",
             description = "Returns 404 for an initiative that began in Hito.")
     InitiativeImportJson arrival(@PathVariable String id) {
-        return arrivals.of(access.visible(Ids.ofInitiative(id)).id())
+        return importTable.of(access.visible(Ids.ofInitiative(id)).id())
                 .map(InitiativeImportJson::of)
                 .orElseThrow(InitiativeNotImported::new);
     }

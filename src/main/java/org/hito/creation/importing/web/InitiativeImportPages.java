@@ -33,7 +33,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 @RequestMapping("/initiatives/{id}/arrival")
 class InitiativeImportPages {
 
-    private final InitiativeImportTable arrivals;
+    private final InitiativeImportTable importTable;
     private final RequestImportConfirmation ask;
     private final InitiativeAccess access;
     private final InitiativeFrames frames;
@@ -44,7 +44,7 @@ class InitiativeImportPages {
     private final ImportedWorkbooks imports;
 
     InitiativeImportPages(
-            InitiativeImportTable arrivals,
+            InitiativeImportTable importTable,
             RequestImportConfirmation ask,
             InitiativeAccess access,
             InitiativeFrames frames,
@@ -53,7 +53,7 @@ class InitiativeImportPages {
             People people,
             Commands commands,
             ImportedWorkbooks imports) {
-        this.arrivals = arrivals;
+        this.importTable = importTable;
         this.ask = ask;
         this.access = access;
         this.frames = frames;
@@ -67,7 +67,7 @@ class InitiativeImportPages {
     @GetMapping
     String arrival(@PathVariable String id, Model model) {
         Initiative initiative = access.visible(Ids.ofInitiative(id));
-        InitiativeImport initiativeImport = arrivals.of(initiative.id()).orElseThrow(InitiativeNotImported::new);
+        InitiativeImport initiativeImport = importTable.of(initiative.id()).orElseThrow(InitiativeNotImported::new);
         model.addAttribute("initiative", frames.of(initiative));
         model.addAttribute("arrival", initiativeImport);
         model.addAttribute(

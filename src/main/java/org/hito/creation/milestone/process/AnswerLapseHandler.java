@@ -4,9 +4,9 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.creation.milestone.ReopenMilestone;
-import org.hito.creation.milestone.ReturnedPhase;
+import org.hito.creation.milestone.ReturnedMilestoneLoader;
 import org.hito.creation.phase.Reopening;
-import org.hito.creation.phase.Reopenings;
+import org.hito.creation.phase.ReopenedMilestones;
 import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.TaskFacts;
@@ -22,14 +22,14 @@ class AnswerLapseHandler implements FormHandler<AnswerLapseForm> {
 
     private static final int LONGEST = 8_000;
 
-    private final Reopenings reopenings;
+    private final ReopenedMilestones reopenedMilestones;
     private final ReopenMilestone reopenMilestone;
-    private final ReturnedPhase returned;
+    private final ReturnedMilestoneLoader returned;
     private final JsonMapper json;
 
     AnswerLapseHandler(
-            Reopenings reopenings, ReopenMilestone reopenMilestone, ReturnedPhase returned, JsonMapper json) {
-        this.reopenings = reopenings;
+            ReopenedMilestones reopenedMilestones, ReopenMilestone reopenMilestone, ReturnedMilestoneLoader returned, JsonMapper json) {
+        this.reopenedMilestones = reopenedMilestones;
         this.reopenMilestone = reopenMilestone;
         this.returned = returned;
         this.json = json;
@@ -37,7 +37,7 @@ class AnswerLapseHandler implements FormHandler<AnswerLapseForm> {
 
     @Override
     public FormPrefill prefill(TaskFacts task) {
-        Reopening reopening = reopenings.get(UUID.fromString(task.businessKey()));
+        Reopening reopening = reopenedMilestones.get(UUID.fromString(task.businessKey()));
         String remarks = returned.remarks(reopening.initiative(), reopening.phase()).stream()
                 .map(it -> it.institution() + ": " + it.remark())
                 .collect(Collectors.joining("\n"));

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.hito.creation.milestone.AnswerRemarks;
-import org.hito.creation.milestone.ReturnedPhase;
+import org.hito.creation.milestone.ReturnedMilestoneLoader;
 import org.hito.creation.phase.PhaseModels;
 import org.hito.initiative.Phase;
 import org.hito.workflow.task.FormHandler;
@@ -21,12 +21,12 @@ import tools.jackson.databind.node.ObjectNode;
 class AnswerRemarksHandler implements FormHandler<AnswerRemarksForm> {
 
     private final AnswerRemarks answerRemarks;
-    private final ReturnedPhase returned;
+    private final ReturnedMilestoneLoader returned;
     private final JsonMapper json;
     private final RepeatableSteps repeatable;
 
     AnswerRemarksHandler(
-            AnswerRemarks answerRemarks, ReturnedPhase returned, JsonMapper json, RepeatableSteps repeatable) {
+            AnswerRemarks answerRemarks, ReturnedMilestoneLoader returned, JsonMapper json, RepeatableSteps repeatable) {
         this.answerRemarks = answerRemarks;
         this.returned = returned;
         this.json = json;

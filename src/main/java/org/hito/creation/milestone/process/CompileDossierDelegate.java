@@ -7,7 +7,7 @@ import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.camunda.bpm.engine.impl.persistence.entity.ExecutionEntity;
 import org.camunda.bpm.engine.impl.pvm.PvmActivity;
 import org.hito.creation.milestone.CompileDossier;
-import org.hito.creation.phase.process.ModelPhase;
+import org.hito.creation.phase.process.ExecutionPhaseResolver;
 import org.springframework.stereotype.Component;
 
 /**
@@ -30,7 +30,7 @@ class CompileDossierDelegate implements JavaDelegate {
             return;
         }
         UUID initiative = UUID.fromString(execution.getProcessBusinessKey());
-        UUID item = compileDossier.execute(initiative, ModelPhase.of(execution));
+        UUID item = compileDossier.execute(initiative, ExecutionPhaseResolver.of(execution));
         execution.setVariable(DeferredSubmission.ITEM, item.toString());
     }
 

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.creation.phase.PhaseModels;
 import org.hito.creation.phase.Reopening;
-import org.hito.creation.phase.Reopenings;
+import org.hito.creation.phase.ReopenedMilestones;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.WorkingDays;
 import org.hito.workflow.task.TaskScope;
@@ -20,12 +20,12 @@ class ReopeningTasks implements TaskScopes {
     /** The working days allowed for answering the council; Hito's own choice. */
     private static final int TERM = 10;
 
-    private final Reopenings reopenings;
+    private final ReopenedMilestones reopenedMilestones;
     private final WorkingDays days;
     private final Clock clock;
 
-    ReopeningTasks(Reopenings reopenings, WorkingDays days, Clock clock) {
-        this.reopenings = reopenings;
+    ReopeningTasks(ReopenedMilestones reopenedMilestones, WorkingDays days, Clock clock) {
+        this.reopenedMilestones = reopenedMilestones;
         this.days = days;
         this.clock = clock;
     }
@@ -37,7 +37,7 @@ class ReopeningTasks implements TaskScopes {
 
     @Override
     public TaskScope scope(String process, String businessKey) {
-        Reopening reopening = reopenings.get(UUID.fromString(businessKey));
+        Reopening reopening = reopenedMilestones.get(UUID.fromString(businessKey));
         return new TaskScope(
                 reopening.initiative(),
                 null,

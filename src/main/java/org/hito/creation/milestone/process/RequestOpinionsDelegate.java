@@ -5,7 +5,7 @@ import java.util.UUID;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.hito.creation.milestone.RequestOpinions;
-import org.hito.creation.phase.process.ModelPhase;
+import org.hito.creation.phase.process.ExecutionPhaseResolver;
 import org.springframework.stereotype.Component;
 
 /**
@@ -24,7 +24,7 @@ class RequestOpinionsDelegate implements JavaDelegate {
     @Override
     public void execute(DelegateExecution execution) {
         UUID initiative = UUID.fromString(execution.getProcessBusinessKey());
-        Optional<UUID> request = requestOpinions.execute(initiative, ModelPhase.of(execution));
+        Optional<UUID> request = requestOpinions.execute(initiative, ExecutionPhaseResolver.of(execution));
         execution.setVariable("advised", request.isPresent());
         request.ifPresent(it -> execution.setVariable("opinionRequestId", it.toString()));
     }

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.UUID;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.hito.creation.phase.Remarks;
-import org.hito.creation.phase.process.ModelPhase;
+import org.hito.creation.phase.process.ExecutionPhaseResolver;
 import org.hito.workflow.engine.ModelBean;
 import org.springframework.stereotype.Component;
 
@@ -19,7 +19,7 @@ public class ReworkSteps implements ModelBean {
     }
 
     public List<String> of(DelegateExecution execution) {
-        return remarks.reopened(UUID.fromString(execution.getProcessBusinessKey()), ModelPhase.of(execution), (Integer)
+        return remarks.reopened(UUID.fromString(execution.getProcessBusinessKey()), ExecutionPhaseResolver.of(execution), (Integer)
                 execution.getVariable("round"));
     }
 }

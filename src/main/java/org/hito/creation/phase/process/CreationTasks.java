@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.creation.phase.PhaseModels;
 import org.hito.creation.phase.PlannedDates;
-import org.hito.creation.phase.VoteWait;
+import org.hito.creation.phase.VoteDelayMessages;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Phase;
@@ -38,13 +38,13 @@ class CreationTasks implements TaskScopes, TaskSubjects {
     private final PlannedDates dates;
     private final MessageSource texts;
     private final Initiatives initiatives;
-    private final VoteWait voteWait;
+    private final VoteDelayMessages voteDelayMessages;
 
-    CreationTasks(PlannedDates dates, MessageSource texts, Initiatives initiatives, VoteWait voteWait) {
+    CreationTasks(PlannedDates dates, MessageSource texts, Initiatives initiatives, VoteDelayMessages voteDelayMessages) {
         this.dates = dates;
         this.texts = texts;
         this.initiatives = initiatives;
-        this.voteWait = voteWait;
+        this.voteDelayMessages = voteDelayMessages;
     }
 
     @Override
@@ -54,7 +54,7 @@ class CreationTasks implements TaskScopes, TaskSubjects {
 
     @Override
     public Map<String, String> ofTasks(Collection<TaskRow> tasks) {
-        Map<String, String> subjects = new HashMap<>(voteWait.notes(tasks));
+        Map<String, String> subjects = new HashMap<>(voteDelayMessages.notes(tasks));
         tasks.stream()
                 .filter(it -> IN_EVERY_PHASE.contains(it.element()))
                 .forEach(it -> subjects.putIfAbsent(it.id(), milestone(PhaseModels.of(it.process()))));

@@ -19,6 +19,6 @@ class EnterPhaseDelegate implements JavaDelegate {
     @Override
     public void execute(DelegateExecution execution) {
         UUID initiative = UUID.fromString(execution.getProcessBusinessKey());
-        execution.setVariable("round", enterPhase.execute(initiative, ModelPhase.of(execution)));
+        execution.setVariable("round", enterPhase.execute(initiative, ExecutionPhaseResolver.of(execution)));
     }
 }

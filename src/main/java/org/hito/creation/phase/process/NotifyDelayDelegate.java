@@ -25,6 +25,6 @@ class NotifyDelayDelegate implements JavaDelegate {
             return;
         }
         UUID initiative = UUID.fromString(execution.getProcessBusinessKey());
-        notifyDelay.execute(initiative, ModelPhase.of(execution));
+        notifyDelay.execute(initiative, ExecutionPhaseResolver.of(execution));
     }
 }

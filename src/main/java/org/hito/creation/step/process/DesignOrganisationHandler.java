@@ -3,7 +3,7 @@ package org.hito.creation.step.process;
 import java.util.List;
 import java.util.Map;
 import org.hito.creation.step.AdvisorySeats;
-import org.hito.creation.step.OrganisationDraft;
+import org.hito.creation.step.OrganisationFormPrefill;
 import org.hito.form.FieldError;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.FormHandler;
@@ -18,10 +18,10 @@ import org.springframework.stereotype.Component;
 @Component
 class DesignOrganisationHandler implements FormHandler<DesignOrganisationForm> {
 
-    private final OrganisationDraft draft;
+    private final OrganisationFormPrefill draft;
     private final AdvisorySeats seats;
 
-    DesignOrganisationHandler(OrganisationDraft draft, AdvisorySeats seats) {
+    DesignOrganisationHandler(OrganisationFormPrefill draft, AdvisorySeats seats) {
         this.draft = draft;
         this.seats = seats;
     }

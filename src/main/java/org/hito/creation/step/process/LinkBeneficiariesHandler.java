@@ -14,9 +14,9 @@ import org.springframework.stereotype.Component;
 class LinkBeneficiariesHandler implements FormHandler<LinkBeneficiariesForm> {
 
     private final ParticipantRegister register;
-    private final NeedsOfForms needs;
+    private final FormNeedsPublisher needs;
 
-    LinkBeneficiariesHandler(ParticipantRegister register, NeedsOfForms needs) {
+    LinkBeneficiariesHandler(ParticipantRegister register, FormNeedsPublisher needs) {
         this.register = register;
         this.needs = needs;
     }

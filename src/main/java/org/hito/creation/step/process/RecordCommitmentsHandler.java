@@ -21,9 +21,9 @@ class RecordCommitmentsHandler implements FormHandler<RecordCommitmentsForm> {
 
     private final PhaseContributions resources;
     private final ReceivedMoneyRule money;
-    private final NeedsOfForms needs;
+    private final FormNeedsPublisher needs;
 
-    RecordCommitmentsHandler(PhaseContributions resources, ReceivedMoneyRule money, NeedsOfForms needs) {
+    RecordCommitmentsHandler(PhaseContributions resources, ReceivedMoneyRule money, FormNeedsPublisher needs) {
         this.resources = resources;
         this.money = money;
         this.needs = needs;

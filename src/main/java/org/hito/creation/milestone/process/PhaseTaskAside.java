@@ -8,7 +8,7 @@ import org.hito.creation.dossier.Dossiers;
 import org.hito.creation.phase.FormTitles;
 import org.hito.creation.phase.PhaseModels;
 import org.hito.creation.phase.Remarks;
-import org.hito.creation.phase.VoteWait;
+import org.hito.creation.phase.VoteDelayMessages;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.MilestoneStatus;
 import org.hito.initiative.Phase;
@@ -20,28 +20,28 @@ import org.springframework.stereotype.Component;
 
 /** Fills the side panel of a phase's task pages with the council's latest remarks and the answers given so far. */
 @Component
-class PhaseAside implements TaskAside {
+class PhaseTaskAside implements TaskAside {
 
     private final Initiatives initiatives;
     private final Remarks remarks;
     private final Dossiers dossiers;
     private final FormTitles titles;
     private final MessageSource messages;
-    private final VoteWait voteWait;
+    private final VoteDelayMessages voteDelayMessages;
 
-    PhaseAside(
+    PhaseTaskAside(
             Initiatives initiatives,
             Remarks remarks,
             Dossiers dossiers,
             FormTitles titles,
             MessageSource messages,
-            VoteWait voteWait) {
+            VoteDelayMessages voteDelayMessages) {
         this.initiatives = initiatives;
         this.remarks = remarks;
         this.dossiers = dossiers;
         this.titles = titles;
         this.messages = messages;
-        this.voteWait = voteWait;
+        this.voteDelayMessages = voteDelayMessages;
     }
 
     @Override
@@ -71,7 +71,7 @@ class PhaseAside implements TaskAside {
     public List<String> warnings(TaskFacts task) {
         return PhaseModels.phase(task.process())
                 .filter(it -> task.form().equals("submit-milestone"))
-                .flatMap(it -> voteWait.beforeSubmission(task.initiativeId(), it))
+                .flatMap(it -> voteDelayMessages.beforeSubmission(task.initiativeId(), it))
                 .stream()
                 .toList();
     }

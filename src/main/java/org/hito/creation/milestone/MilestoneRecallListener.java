@@ -16,13 +16,13 @@ import org.springframework.stereotype.Component;
  * the council for a second decision cannot be recalled.
  */
 @Component
-class MilestoneRecall implements Recallable {
+class MilestoneRecallListener implements Recallable {
 
     private final FrozenDossiers frozen;
     private final Initiatives initiatives;
     private final AuditLog auditLog;
 
-    MilestoneRecall(FrozenDossiers frozen, Initiatives initiatives, AuditLog auditLog) {
+    MilestoneRecallListener(FrozenDossiers frozen, Initiatives initiatives, AuditLog auditLog) {
         this.frozen = frozen;
         this.initiatives = initiatives;
         this.auditLog = auditLog;

@@ -28,13 +28,13 @@ import tools.jackson.databind.JsonNode;
  * entered. Warns if a new name would merge two organisations.
  */
 @Component
-class CorrectedNames implements CorrectionWarnings {
+class ParticipantNameCorrectionListener implements CorrectionWarnings {
 
     private final FormEntries entries;
     private final OrganisationNameCorrector wrong;
     private final MessageSource messages;
 
-    CorrectedNames(FormEntries entries, OrganisationNameCorrector wrong, MessageSource messages) {
+    ParticipantNameCorrectionListener(FormEntries entries, OrganisationNameCorrector wrong, MessageSource messages) {
         this.entries = entries;
         this.wrong = wrong;
         this.messages = messages;

@@ -20,13 +20,13 @@ import org.springframework.stereotype.Component;
  * that condition.
  */
 @Component
-public class Reopenings implements TaskSubjects {
+public class ReopenedMilestones implements TaskSubjects {
 
     private static final Rows<Reopening> ROW = Rows.of(Reopening.class);
 
     private final JdbcClient jdbc;
 
-    Reopenings(JdbcClient jdbc) {
+    ReopenedMilestones(JdbcClient jdbc) {
         this.jdbc = jdbc;
     }
 

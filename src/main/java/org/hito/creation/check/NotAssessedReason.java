@@ -6,11 +6,11 @@ import org.hito.council.rule.RuleMessage;
  * The "not assessed" message for a criterion of a phase check whose form was never filled in. Without it, the decision table
  * would read the missing answers as "no".
  */
-public final class NotAssessed {
+public final class NotAssessedReason {
 
     private static final String SUFFIX = "-not-assessed";
 
-    private NotAssessed() {}
+    private NotAssessedReason() {}
 
     static RuleMessage of(String point) {
         return RuleMessage.of("creation.check." + point + SUFFIX);

@@ -17,29 +17,29 @@ import org.springframework.stereotype.Component;
  * needs no vote, and withdraws the open vote on confirming it.
  */
 @Component
-class ConfirmedImports implements ImportApproval {
+class WorkbookAnnulmentApproval implements ImportApproval {
 
     /** While such a record of an annulled import stays, its earlier decision still needs the council's confirmation. */
     private static final Set<String> DECIDED_TYPES = Set.of("project", "annual-plan", "indicator");
 
     private final ImportedWorkbooks imports;
-    private final InitiativeImportTable arrivals;
+    private final InitiativeImportTable importTable;
     private final ImportQuestions questions;
     private final RequestImportConfirmation ask;
     private final InitiativeRoundUpdater rounds;
     private final Initiatives initiatives;
     private final CurrentUser currentUser;
 
-    ConfirmedImports(
+    WorkbookAnnulmentApproval(
             ImportedWorkbooks imports,
-            InitiativeImportTable arrivals,
+            InitiativeImportTable importTable,
             ImportQuestions questions,
             RequestImportConfirmation ask,
             InitiativeRoundUpdater rounds,
             Initiatives initiatives,
             CurrentUser currentUser) {
         this.imports = imports;
-        this.arrivals = arrivals;
+        this.importTable = importTable;
         this.questions = questions;
         this.ask = ask;
         this.rounds = rounds;
@@ -79,7 +79,7 @@ class ConfirmedImports implements ImportApproval {
         // The same vote may also be about the arrival or other workbooks. It is opened again without this one.
         rounds.takeBack(item, grounds);
         List<ImportedWorkbook> others = imports.ofItem(item);
-        if (arrivals.ofItem(item).isPresent()) {
+        if (importTable.ofItem(item).isPresent()) {
             ask.ask(past.initiative());
         } else if (!others.isEmpty()) {
             questions.askToConfirm(initiatives.get(past.initiative()), others);

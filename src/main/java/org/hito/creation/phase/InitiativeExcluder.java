@@ -21,7 +21,7 @@ import org.springframework.stereotype.Component;
  * close it first, as a withdrawal does.
  */
 @Component
-public class Exclusions {
+public class InitiativeExcluder {
 
     /** The type of initiatives in the routes below {@code /records}. */
     public static final String TYPE = "initiative";
@@ -33,7 +33,7 @@ public class Exclusions {
     private final Annulments annulments;
     private final AuditLog auditLog;
 
-    Exclusions(
+    InitiativeExcluder(
             WithdrawInitiative withdrawal,
             LifecycleTransition turn,
             Initiatives initiatives,

@@ -6,9 +6,9 @@ import org.hito.creation.phase.PhaseModels;
 import org.hito.initiative.Phase;
 
 /** Determines which phase of an initiative a Camunda execution belongs to, from its process definition. */
-public final class ModelPhase {
+public final class ExecutionPhaseResolver {
 
-    private ModelPhase() {}
+    private ExecutionPhaseResolver() {}
 
     public static Phase of(DelegateExecution execution) {
         return PhaseModels.of(

@@ -20,14 +20,14 @@ import org.springframework.stereotype.Component;
  * all tasks of the phase are done.
  */
 @Component
-public class VoteWait {
+public class VoteDelayMessages {
 
     private static final String SUBMIT = "UserTask_SubmitMilestone";
 
     private final SideTasks tasks;
     private final MessageSource messages;
 
-    VoteWait(SideTasks tasks, MessageSource messages) {
+    VoteDelayMessages(SideTasks tasks, MessageSource messages) {
         this.tasks = tasks;
         this.messages = messages;
     }

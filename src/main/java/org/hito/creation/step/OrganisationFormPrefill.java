@@ -27,7 +27,7 @@ import tools.jackson.databind.node.ObjectNode;
  * and the current team. When the step is redone, seats of firms that left the cluster are reassigned.
  */
 @Component
-public class OrganisationDraft {
+public class OrganisationFormPrefill {
 
     private static final int LONGEST_NAME = 160;
 
@@ -38,7 +38,7 @@ public class OrganisationDraft {
     private final TeamOptions team;
     private final JsonMapper json;
 
-    OrganisationDraft(
+    OrganisationFormPrefill(
             FirmsOfCluster firms,
             FirmsToInvite toInvite,
             AdvisorySeats seats,

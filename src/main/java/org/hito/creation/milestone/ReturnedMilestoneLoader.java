@@ -18,7 +18,7 @@ import org.springframework.stereotype.Component;
 
 /** Loads the council's remarks on a milestone that it sent back for rework, and the steps of the phase that can be redone. */
 @Component
-public class ReturnedPhase {
+public class ReturnedMilestoneLoader {
 
     /** Forms that belong to the submission itself. */
     private static final Set<String> NO_STEPS = Set.of("answer-remarks", "justify-gaps", "submit-milestone");
@@ -29,7 +29,7 @@ public class ReturnedPhase {
     private final FormTitles titles;
     private final MessageSource messages;
 
-    ReturnedPhase(
+    ReturnedMilestoneLoader(
             Initiatives initiatives, Remarks remarks, Dossiers dossiers, FormTitles titles, MessageSource messages) {
         this.initiatives = initiatives;
         this.remarks = remarks;

@@ -11,11 +11,11 @@ import org.springframework.stereotype.Component;
 
 /** Publishes a {@link NeedsReported} event with the firms' needs and bottlenecks that were entered in a phase's form. */
 @Component
-class NeedsOfForms {
+class FormNeedsPublisher {
 
     private final ApplicationEventPublisher events;
 
-    NeedsOfForms(ApplicationEventPublisher events) {
+    FormNeedsPublisher(ApplicationEventPublisher events) {
         this.events = events;
     }
 

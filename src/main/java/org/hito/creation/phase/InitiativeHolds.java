@@ -9,11 +9,11 @@ import org.springframework.stereotype.Component;
 
 /** Stores the periods in which an initiative is on hold. */
 @Component
-class Holds {
+class InitiativeHolds {
 
     private final JdbcClient jdbc;
 
-    Holds(JdbcClient jdbc) {
+    InitiativeHolds(JdbcClient jdbc) {
         this.jdbc = jdbc;
     }
 
