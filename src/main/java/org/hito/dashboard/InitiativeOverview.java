@@ -58,7 +58,7 @@ public class InitiativeOverview {
     private final ConditionList conditions;
     private final Team team;
     private final People people;
-    private final ParticipantRegister actors;
+    private final ParticipantRegister participantRegister;
     private final Documents documents;
     private final DateFormatter dateFormatter;
     private final WorkingDays days;
@@ -71,7 +71,7 @@ public class InitiativeOverview {
             ConditionList conditions,
             Team team,
             People people,
-            ParticipantRegister actors,
+            ParticipantRegister participantRegister,
             Documents documents,
             DateFormatter dateFormatter,
             WorkingDays days) {
@@ -82,7 +82,7 @@ public class InitiativeOverview {
         this.conditions = conditions;
         this.team = team;
         this.people = people;
-        this.actors = actors;
+        this.participantRegister = participantRegister;
         this.documents = documents;
         this.dateFormatter = dateFormatter;
         this.days = days;
@@ -133,7 +133,7 @@ public class InitiativeOverview {
     }
 
     private Metrics figures(Initiative initiative) {
-        long participants = actors.of(initiative.id()).stream()
+        long participants = participantRegister.of(initiative.id()).stream()
                 .filter(RegisteredParticipant::takesPart)
                 .count();
         return new Metrics(participants, documents.count(initiative.id()), days(initiative));

@@ -48,8 +48,8 @@ class BlockedMatterFinder {
     }
 
     /** @param leaving tests whether a name is that of the departing institution */
-    List<BlockedMatter> of(Ground ground, List<BodyAfterDeparture> left, Predicate<String> leaving) {
-        Initiative initiative = ground.initiative();
+    List<BlockedMatter> of(InitiativeDependencies initiativeDependencies, List<BodyAfterDeparture> left, Predicate<String> leaving) {
+        Initiative initiative = initiativeDependencies.initiative();
         @Nullable
         BodyAfterDeparture council = left.stream()
                 .filter(it -> it.body().id().equals(initiative.body()))
@@ -60,7 +60,7 @@ class BlockedMatterFinder {
             String name = council.body().name();
             Phase phase = initiative.phase();
             boolean passes = phase != null
-                    && passes(ground, leaving, it -> it.kind() == ItemKind.MILESTONE && it.phase() == phase);
+                    && passes(initiativeDependencies, leaving, it -> it.kind() == ItemKind.MILESTONE && it.phase() == phase);
             Phase next = phase == null || !passes ? phase : phase.next().orElse(null);
             if (next != null) {
                 stopped.add(new BlockedMatter(Matter.MILESTONE, next, null, null, null, name));
@@ -73,10 +73,10 @@ class BlockedMatterFinder {
                 .filter(SeatAfterDeparture::leaves)
                 .map(it -> Objects.requireNonNull(it.seat().holder()))
                 .collect(Collectors.toSet());
-        for (Project project : ground.projects()) {
+        for (Project project : initiativeDependencies.projects()) {
             if (council != null && goesBeforeCouncil(project)) {
-                if (council.excludingVoters(excludedVoters(ground, project)).losesAbilityToApprove()
-                        && !passes(ground, leaving, it -> project.id().equals(it.project()))) {
+                if (council.excludingVoters(excludedVoters(initiativeDependencies, project)).losesAbilityToApprove()
+                        && !passes(initiativeDependencies, leaving, it -> project.id().equals(it.project()))) {
                     stopped.add(gate(project, Gate.G2, council.body().name()));
                 }
             } else if (gone.containsAll(
@@ -88,8 +88,8 @@ class BlockedMatterFinder {
     }
 
     /** Whether the matter is in an open vote that could approve it without the institution. */
-    private boolean passes(Ground ground, Predicate<String> leaving, Predicate<Item> about) {
-        return ground.votes().stream()
+    private boolean passes(InitiativeDependencies initiativeDependencies, Predicate<String> leaving, Predicate<Item> about) {
+        return initiativeDependencies.votes().stream()
                 .filter(it -> about.test(it.item()))
                 .anyMatch(it -> RemainingVotes.approvable(it, seat -> seat.awaited() && !leaving.test(seat.institution())));
     }
@@ -101,8 +101,8 @@ class BlockedMatterFinder {
                         && macro.is(project.budget().total());
     }
 
-    private Set<UUID> excludedVoters(Ground ground, Project project) {
-        Set<UUID> never = new HashSet<>(ground.directors());
+    private Set<UUID> excludedVoters(InitiativeDependencies initiativeDependencies, Project project) {
+        Set<UUID> never = new HashSet<>(initiativeDependencies.directors());
         never.addAll(authors.authorsOf(project.id()));
         return never;
     }

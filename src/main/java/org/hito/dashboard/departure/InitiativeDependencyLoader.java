@@ -34,7 +34,7 @@ class InitiativeDependencyLoader {
     private final Bodies bodies;
     private final FirmsOfCluster firms;
     private final FormerNames formerNames;
-    private final ParticipantRegister actors;
+    private final ParticipantRegister participantRegister;
     private final ContributionList contributions;
     private final Projects projects;
     private final ProjectList projectList;
@@ -46,7 +46,7 @@ class InitiativeDependencyLoader {
             Bodies bodies,
             FirmsOfCluster firms,
             FormerNames formerNames,
-            ParticipantRegister actors,
+            ParticipantRegister participantRegister,
             ContributionList contributions,
             Projects projects,
             ProjectList projectList,
@@ -56,7 +56,7 @@ class InitiativeDependencyLoader {
         this.bodies = bodies;
         this.firms = firms;
         this.formerNames = formerNames;
-        this.actors = actors;
+        this.participantRegister = participantRegister;
         this.contributions = contributions;
         this.projects = projects;
         this.projectList = projectList;
@@ -65,19 +65,19 @@ class InitiativeDependencyLoader {
         this.team = team;
     }
 
-    Ground of(Initiative initiative) {
+    InitiativeDependencies of(Initiative initiative) {
         UUID id = initiative.id();
-        List<Contribution> standing = contributions.of(initiative);
+        List<Contribution> currentContributions = contributions.of(initiative);
         List<UUID> running = projects.running(id);
         Set<UUID> seen = projectList.visibleAmong(running);
-        return new Ground(
+        return new InitiativeDependencies(
                 initiative,
                 new InstitutionNameMatcher(firms.known(id), formerNames.currentNames(id)),
                 seats(initiative),
-                standing.stream().filter(it -> it.outstanding().signum() > 0).toList(),
+                currentContributions.stream().filter(it -> it.outstanding().signum() > 0).toList(),
                 projects.all(running.stream().filter(seen::contains).toList()),
                 votes(id),
-                actors.of(id),
+                participantRegister.of(id),
                 year.toDo(id),
                 team.readsConfidential(initiative));
     }

@@ -71,41 +71,41 @@ public class SimulateDeparture {
     /** @param institution a current or former name; an unknown name gives no simulation */
     @Transactional(readOnly = true)
     public Answer execute(UUID initiative, String institution) {
-        Ground ground = initiativeDependencyLoader.of(access.visible(initiative));
-        Map<String, String> known = institutions(ground);
-        String key = ground.spellings().key(institution);
+        InitiativeDependencies initiativeDependencies = initiativeDependencyLoader.of(access.visible(initiative));
+        Map<String, String> known = institutions(initiativeDependencies);
+        String key = initiativeDependencies.spellings().key(institution);
         return new Answer(
                 known.values().stream()
                         .sorted(Collator.getInstance(LocaleContextHolder.getLocale()))
                         .toList(),
                 Optional.ofNullable(known.get(key))
-                        .map(name -> simulate(ground, key, name))
+                        .map(name -> simulate(initiativeDependencies, key, name))
                         .orElse(null));
     }
 
     /** Returns the institutions' names by key, preferring the spelling in the register. */
-    private static Map<String, String> institutions(Ground ground) {
-        InstitutionNameMatcher institutionNameMatcher = ground.spellings();
+    private static Map<String, String> institutions(InitiativeDependencies initiativeDependencies) {
+        InstitutionNameMatcher institutionNameMatcher = initiativeDependencies.spellings();
         Map<String, String> registered = new HashMap<>();
-        ground.actors()
+        initiativeDependencies.actors()
                 .forEach(it -> registered.putIfAbsent(
                         institutionNameMatcher.key(it.actor().name()),
                         it.actor().name()));
         Map<String, String> known = new HashMap<>();
-        ground.seats().values().stream()
+        initiativeDependencies.seats().values().stream()
                 .flatMap(Collection::stream)
                 .filter(it -> it.holder() != null)
                 .forEach(it -> known.putIfAbsent(institutionNameMatcher.key(it), it.institution()));
         Stream.of(
-                        ground.expected().stream().map(Contribution::contributor),
-                        ground.projectsAtWork().stream()
+                        initiativeDependencies.expected().stream().map(Contribution::contributor),
+                        initiativeDependencies.projectsAtWork().stream()
                                 .flatMap(it -> it.partners().stream())
                                 .map(it -> it.name()),
-                        ground.actors().stream()
+                        initiativeDependencies.actors().stream()
                                 .filter(it -> !it.commitments().isEmpty())
                                 .map(it -> it.actor().name()),
                         // an action's owner may be a person, so only registered names count
-                        ground.actions().stream()
+                        initiativeDependencies.actions().stream()
                                 .map(OwnedAction::owner)
                                 .filter(it -> registered.containsKey(institutionNameMatcher.key(it))))
                 .flatMap(it -> it)
@@ -114,16 +114,16 @@ public class SimulateDeparture {
         return known;
     }
 
-    private DepartureImpact simulate(Ground ground, String key, String name) {
-        InstitutionNameMatcher institutionNameMatcher = ground.spellings();
-        List<BodyAfterDeparture> left = ground.seats().entrySet().stream()
+    private DepartureImpact simulate(InitiativeDependencies initiativeDependencies, String key, String name) {
+        InstitutionNameMatcher institutionNameMatcher = initiativeDependencies.spellings();
+        List<BodyAfterDeparture> left = initiativeDependencies.seats().entrySet().stream()
                 .map(it -> BodyAfterDeparture.of(
                         it.getKey(),
                         it.getValue(),
                         seat -> institutionNameMatcher.key(seat).equals(key),
-                        ground.directors()))
+                        initiativeDependencies.directors()))
                 .toList();
-        List<Contribution> lost = ground.expected().stream()
+        List<Contribution> lost = initiativeDependencies.expected().stream()
                 .filter(it -> institutionNameMatcher.key(it.contributor()).equals(key))
                 .toList();
         return new DepartureImpact(
@@ -132,24 +132,24 @@ public class SimulateDeparture {
                         .filter(BodyAfterDeparture::affected)
                         .map(this::body)
                         .toList(),
-                sums(ground.expected(), lost),
-                money(ground, lost),
-                matters.of(ground, left, it -> institutionNameMatcher.key(it).equals(key)),
-                votes.of(ground.votes(), it -> institutionNameMatcher.key(it).equals(key)),
-                ground.projectsAtWork().stream()
+                sums(initiativeDependencies.expected(), lost),
+                money(initiativeDependencies, lost),
+                matters.of(initiativeDependencies, left, it -> institutionNameMatcher.key(it).equals(key)),
+                votes.of(initiativeDependencies.votes(), it -> institutionNameMatcher.key(it).equals(key)),
+                initiativeDependencies.projectsAtWork().stream()
                         .flatMap(project -> project.partners().stream()
                                 .filter(it ->
                                         institutionNameMatcher.key(it.name()).equals(key))
                                 .map(it -> new LostPart(project.id(), project.name(), it.part())))
                         .toList(),
-                ground.actors().stream()
+                initiativeDependencies.actors().stream()
                         .filter(it ->
                                 institutionNameMatcher.key(it.actor().name()).equals(key))
                         .flatMap(it -> it.commitments().stream())
                         .filter(it -> it.until() == null || !calendar.past(it.until()))
                         .map(it -> new LostCommitment(it.kind(), it.description(), it.until()))
                         .toList(),
-                ground.actions().stream()
+                initiativeDependencies.actions().stream()
                         .filter(it -> institutionNameMatcher.key(it.owner()).equals(key))
                         .map(it -> new LostAction(it.id(), it.name()))
                         .toList());
@@ -198,8 +198,8 @@ public class SimulateDeparture {
                         Contribution::currency, Contribution::outstanding, BigDecimal::add, TreeMap::new));
     }
 
-    private static List<LostMoney> money(Ground ground, List<Contribution> lost) {
-        Map<UUID, String> names = ground.projects().stream().collect(Collectors.toMap(Project::id, Project::name));
+    private static List<LostMoney> money(InitiativeDependencies initiativeDependencies, List<Contribution> lost) {
+        Map<UUID, String> names = initiativeDependencies.projects().stream().collect(Collectors.toMap(Project::id, Project::name));
         return lost.stream()
                 .map(it -> new LostMoney(
                         it.id(),

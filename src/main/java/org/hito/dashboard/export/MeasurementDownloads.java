@@ -23,9 +23,9 @@ import org.springframework.web.bind.annotation.RestController;
 class MeasurementDownloads {
     private final Indicators indicators;
     private final Measurements measurements;
-    private final ListDownloads downloads;
+    private final ListExportInterceptor downloads;
 
-    MeasurementDownloads(Indicators indicators, Measurements measurements, ListDownloads downloads) {
+    MeasurementDownloads(Indicators indicators, Measurements measurements, ListExportInterceptor downloads) {
         this.indicators = indicators;
         this.measurements = measurements;
         this.downloads = downloads;

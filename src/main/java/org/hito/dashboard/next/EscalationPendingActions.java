@@ -26,19 +26,19 @@ class EscalationPendingActions implements PendingActions {
     private final Bodies bodies;
     private final ItemTitles titles;
     private final CommunityCalendar calendar;
-    private final NoticePeriod notice;
+    private final NoticePeriod noticePeriod;
 
     EscalationPendingActions(
             Escalations escalations,
             Bodies bodies,
             ItemTitles titles,
             CommunityCalendar calendar,
-            NoticePeriod notice) {
+            NoticePeriod noticePeriod) {
         this.escalations = escalations;
         this.bodies = bodies;
         this.titles = titles;
         this.calendar = calendar;
-        this.notice = notice;
+        this.noticePeriod = noticePeriod;
     }
 
     @Override
@@ -68,7 +68,7 @@ class EscalationPendingActions implements PendingActions {
             // The deadline is for convening. The session itself must respect the notice period.
             args.put(
                     "earliest",
-                    notice.firstDay(bodies.get(openItem.body()).rule()).toString());
+                    noticePeriod.firstDay(bodies.get(openItem.body()).rule()).toString());
         }
         boolean late = escalation.until() != null && calendar.past(escalation.until());
         return new PendingAction(

@@ -128,16 +128,16 @@ public class Escalations {
             return List.of(new Escalation(left, EscalationLevel.EXTERNAL_SYSTEM, Set.of(), null));
         }
         List<Escalation> charges = new ArrayList<>();
-        Instant told = left.since();
+        Instant notifiedAt = left.since();
         UUID initiative = left.initiative();
         List<Team.Member> members = initiative == null ? List.of() : teams.getOrDefault(initiative, List.of());
         for (EscalationLevel rung : escalationLevels(left.kind())) {
             Set<UUID> holders = holders(rung, left, members);
             // A vacant level is skipped at once.
-            if (!holders.isEmpty() && !calendar.dayOf(told).isAfter(calendar.today())) {
-                told = deadline(told);
+            if (!holders.isEmpty() && !calendar.dayOf(notifiedAt).isAfter(calendar.today())) {
+                notifiedAt = deadline(notifiedAt);
                 charges.add(new Escalation(
-                        left, rung, holders, rung == EscalationLevel.ADMINISTRATOR ? null : calendar.dayOf(told)));
+                        left, rung, holders, rung == EscalationLevel.ADMINISTRATOR ? null : calendar.dayOf(notifiedAt)));
             }
         }
         return charges;

@@ -99,10 +99,10 @@ public class NextSteps {
     }
 
     /** Returns the open items that have no task, with the people responsible. */
-    private List<NextStep> stepsWithoutTask(UUID initiative, Predicate<OpenItemFinder.OpenItem> asked) {
+    private List<NextStep> stepsWithoutTask(UUID initiative, Predicate<OpenItemFinder.OpenItem> taskFilter) {
         UUID reader = people.current().id();
         return escalations.in(initiative).stream()
-                .filter(it -> asked.test(it.left()))
+                .filter(it -> taskFilter.test(it.left()))
                 .map(it -> new NextStep(
                         labels.step(it.left()),
                         it.left().title(),
@@ -137,10 +137,10 @@ public class NextSteps {
     }
 
     private List<NextStep> of(
-            UUID initiative, List<Round> rounds, Predicate<TaskRow> asked, Function<TaskCaption, String> said) {
+            UUID initiative, List<Round> rounds, Predicate<TaskRow> taskFilter, Function<TaskCaption, String> captionFormatter) {
         Map<String, List<TaskRow>> grouped = new LinkedHashMap<>();
         for (TaskRow row : tasks.openIn(initiative)) {
-            if (asked.test(row)) {
+            if (taskFilter.test(row)) {
                 String key = row.seat() == null ? row.id() : row.businessKey();
                 grouped.computeIfAbsent(key, it -> new ArrayList<>()).add(row);
             }
@@ -158,7 +158,7 @@ public class NextSteps {
                 .map(rows -> step(
                         rows,
                         Optional.ofNullable(about.get(rows.get(0).id()))
-                                .map(said)
+                                .map(captionFormatter)
                                 .orElse(""),
                         mine,
                         who,

@@ -30,16 +30,16 @@ public record ExecutiveSummary(
             .reversed()
             .thenComparing(it -> it.initiative().name());
 
-    static ExecutiveSummary of(List<Chapter> chapters, int year) {
+    static ExecutiveSummary of(List<ReportChapter> chapters, int year) {
         return new ExecutiveSummary(
-                chapters.stream().map(Chapter::line).toList(),
+                chapters.stream().map(ReportChapter::line).toList(),
                 chapters.stream()
                         .flatMap(it -> it.pending().stream())
                         .sorted(PendingDecisions.ORDER)
                         .toList(),
                 year,
                 chapters.stream()
-                        .collect(Collectors.toMap(it -> it.line().initiative().id(), Chapter::funds)));
+                        .collect(Collectors.toMap(it -> it.line().initiative().id(), ReportChapter::funds)));
     }
 
     /** The number of initiatives at each level, worst first. */

@@ -8,7 +8,7 @@ import java.util.List;
  * @param decisions the days whose decisions are listed
  */
 public record Report(
-        ReportPeriod period, ReportPeriod decisions, List<Chapter> chapters, ReportAchievements achievements) {
+        ReportPeriod period, ReportPeriod decisions, List<ReportChapter> chapters, ReportAchievements achievements) {
 
     ExecutiveSummary summary() {
         return ExecutiveSummary.of(chapters, period.year());

@@ -104,7 +104,7 @@ public class ReportLoader {
                 .sorted(ExecutiveSummary.WORST_FIRST)
                 .toList();
         Map<UUID, YearFunds> funds = funds(lines, period.year());
-        List<Chapter> chapters = new ArrayList<>();
+        List<ReportChapter> chapters = new ArrayList<>();
         for (int i = 0; i < lines.size(); i += BATCH) {
             chapters.addAll(chapters(lines.subList(i, Math.min(i + BATCH, lines.size())), funds, period, decided));
             progress.update(LOADED * chapters.size() / lines.size());
@@ -130,7 +130,7 @@ public class ReportLoader {
                 .collect(Collectors.toMap(Map.Entry::getKey, it -> YearFunds.of(it.getValue())));
     }
 
-    private List<Chapter> chapters(
+    private List<ReportChapter> chapters(
             List<Timeline.Line> lines, Map<UUID, YearFunds> funds, ReportPeriod period, ReportPeriod decided) {
         List<UUID> ids = lines.stream().map(it -> it.initiative().id()).toList();
         Map<UUID, List<PendingDecision>> pendingOf =
@@ -143,7 +143,7 @@ public class ReportLoader {
         return lines.stream()
                 .map(line -> {
                     UUID id = line.initiative().id();
-                    return new Chapter(
+                    return new ReportChapter(
                             line,
                             Objects.requireNonNull(funds.get(id)),
                             pendingOf.getOrDefault(id, List.of()),

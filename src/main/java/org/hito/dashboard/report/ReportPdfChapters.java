@@ -44,7 +44,7 @@ class ReportPdfChapters {
 
     private final ReportRows content;
     private final AchievementRows achievements;
-    private final IndicatorFigures figures;
+    private final IndicatorChartBuilder figures;
     private final ReportText text;
     private final MilestoneSlippage milestoneSlippage;
     private final CommunityProfile community;
@@ -54,7 +54,7 @@ class ReportPdfChapters {
     ReportPdfChapters(
             ReportRows content,
             AchievementRows achievements,
-            IndicatorFigures figures,
+            IndicatorChartBuilder figures,
             ReportText text,
             MilestoneSlippage milestoneSlippage,
             CommunityProfile community,
@@ -81,15 +81,15 @@ class ReportPdfChapters {
                 .toList();
     }
 
-    private ReportPdfPart part(Report report, Chapter chapter, ReportAchievements.Item item) {
-        Timeline.Line line = chapter.line();
+    private ReportPdfPart part(Report report, ReportChapter reportChapter, ReportAchievements.Item item) {
+        Timeline.Line line = reportChapter.line();
         InitiativeList.Row initiative = line.initiative();
         String note = Stream.of(
                         initiative.reference(),
                         text.stage(initiative),
                         line.lateBy() == 0 ? "" : text.get("portfolio.cockpit.late", line.lateBy()),
                         initiative.phase() == null ? "" : milestoneSlippage.said(initiative, initiative.phase()),
-                        chapter.changed() ? text.get("integrity.warning.short") : "")
+                        reportChapter.changed() ? text.get("integrity.warning.short") : "")
                 .filter(it -> !it.isEmpty())
                 .collect(Collectors.joining(" · "));
         boolean created = line.stations().stream().allMatch(it -> it.reached() != null);
@@ -97,7 +97,7 @@ class ReportPdfChapters {
                 .filter(it -> it != ReportSection.MILESTONES || !created)
                 .filter(it ->
                         it != ReportSection.YEAR_MONEY || initiative.status().open())
-                .map(it -> block(report, chapter, it))
+                .map(it -> block(report, reportChapter, it))
                 .filter(it -> !it.table().rows().isEmpty())
                 .toList();
         return new ReportPdfPart(
@@ -110,23 +110,23 @@ class ReportPdfChapters {
                 blocks);
     }
 
-    private Block block(Report report, Chapter chapter, ReportSection section) {
+    private Block block(Report report, ReportChapter reportChapter, ReportSection section) {
         boolean charted =
                 section == ReportSection.INDICATORS && report.chapters().size() <= MAX_CHARTED;
         return new Block(
                 text.table(
                         title(section, report),
                         section.columns(),
-                        content.of(section, chapter),
-                        note(section, chapter)),
+                        content.of(section, reportChapter),
+                        note(section, reportChapter)),
                 charted
-                        ? figures.of(chapter.indicators()).stream()
+                        ? figures.of(reportChapter.indicators()).stream()
                                 .map(this::chart)
                                 .toList()
                         : List.of());
     }
 
-    private Chart chart(IndicatorFigures.Figure figure) {
+    private Chart chart(IndicatorChartBuilder.Figure figure) {
         IndicatorChart chart = figure.chart();
         List<String> scale = chart.values().stream()
                 .map(IndicatorChart.Line::value)
@@ -169,8 +169,8 @@ class ReportPdfChapters {
         };
     }
 
-    private String note(ReportSection section, Chapter chapter) {
-        RunningYear running = chapter.year();
+    private String note(ReportSection section, ReportChapter reportChapter) {
+        RunningYear running = reportChapter.year();
         if (section == ReportSection.PLAN && running != null) {
             return text.get(
                     "report.plan.note",
@@ -179,7 +179,7 @@ class ReportPdfChapters {
                     running.actions().size());
         }
         return section == ReportSection.YEAR_MONEY
-                ? funding.note(chapter.funds().money())
+                ? funding.note(reportChapter.funds().money())
                 : "";
     }
 }

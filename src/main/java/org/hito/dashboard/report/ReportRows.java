@@ -57,28 +57,28 @@ class ReportRows {
         this.settled = settled;
     }
 
-    List<List<Object>> of(ReportSection section, Chapter chapter) {
-        Timeline.Line line = chapter.line();
+    List<List<Object>> of(ReportSection section, ReportChapter reportChapter) {
+        Timeline.Line line = reportChapter.line();
         return switch (section) {
             case INITIATIVES -> List.of(initiative(line));
             case MILESTONES -> rows(line.stations(), it -> milestone(line, it));
-            case PENDING -> rows(chapter.pending(), it -> row(it.title(), it.forum(), it.since(), it.due()));
+            case PENDING -> rows(reportChapter.pending(), it -> row(it.title(), it.forum(), it.since(), it.due()));
             case MONEY -> rows(line.money(), ReportRows::money);
-            case YEAR_MONEY -> rows(chapter.funds().money(), ReportRows::money);
-            case BUDGET_LINES -> rows(chapter.funds().budgetLines(), this::budgetLine);
+            case YEAR_MONEY -> rows(reportChapter.funds().money(), ReportRows::money);
+            case BUDGET_LINES -> rows(reportChapter.funds().budgetLines(), this::budgetLine);
             case DECISIONS ->
                 rows(
-                        chapter.decisions(),
+                        reportChapter.decisions(),
                         it -> row(
                                 titles.say(it.title()),
                                 text.get("status." + it.outcome()),
                                 calendar.dayOf(it.decidedAt())));
             case STATUS -> rows(line.health().dimensions(), this::rating);
             case MOVED -> rows(line.health().rescheduled(), this::moved);
-            case PLAN -> chapter.year() == null ? List.of() : plan(chapter.year(), line.health());
-            case INDICATORS -> rows(chapter.indicators(), this::indicator);
-            case PROJECTS -> rows(chapter.projects(), it -> project(line, it));
-            case FIRMS -> chapter.firms().isEmpty() ? List.of() : List.of(firms(chapter.firms()));
+            case PLAN -> reportChapter.year() == null ? List.of() : plan(reportChapter.year(), line.health());
+            case INDICATORS -> rows(reportChapter.indicators(), this::indicator);
+            case PROJECTS -> rows(reportChapter.projects(), it -> project(line, it));
+            case FIRMS -> reportChapter.firms().isEmpty() ? List.of() : List.of(firms(reportChapter.firms()));
         };
     }
 
@@ -183,7 +183,7 @@ class ReportRows {
         Measurement last = read.last();
         Target target = read.next(Objects.requireNonNullElseGet(read.endedOn(), calendar::today));
         return row(
-                IndicatorFigures.title(read),
+                IndicatorChartBuilder.title(read),
                 baseline == null ? null : baseline.value(),
                 last == null ? null : last.value(),
                 last == null ? null : last.on(),

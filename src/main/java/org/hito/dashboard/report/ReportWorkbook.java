@@ -30,7 +30,7 @@ public class ReportWorkbook {
     private final ReportRows content;
     private final GoalRows goalRows;
     private final AchievementRows achievements;
-    private final IndicatorFigures figures;
+    private final IndicatorChartBuilder figures;
     private final FundingTables funding;
     private final ReportText text;
 
@@ -38,7 +38,7 @@ public class ReportWorkbook {
             ReportRows content,
             GoalRows goalRows,
             AchievementRows achievements,
-            IndicatorFigures figures,
+            IndicatorChartBuilder figures,
             FundingTables funding,
             ReportText text) {
         this.content = content;
@@ -52,7 +52,7 @@ public class ReportWorkbook {
     /** Spreadsheets refer to sheets by position, so add new ones at the end. */
     public void write(Report report, List<GoalProgress> goals, OutputStream to) throws IOException {
         ExecutiveSummary summary = report.summary();
-        List<Chapter> chapters = report.chapters();
+        List<ReportChapter> chapters = report.chapters();
         int year = summary.year();
         String allYears = text.get("funding.year.all");
         try (Workbook workbook = new Workbook(to, "Hito", "1.0")) {
@@ -115,20 +115,20 @@ public class ReportWorkbook {
                 comments);
     }
 
-    private void valueSheet(Workbook workbook, List<Chapter> chapters) {
+    private void valueSheet(Workbook workbook, List<ReportChapter> chapters) {
         List<List<Object>> rows = new ArrayList<>();
-        for (Chapter chapter : chapters) {
-            String name = chapter.line().initiative().name();
-            for (RatedIndicator indicator : chapter.indicators()) {
+        for (ReportChapter reportChapter : chapters) {
+            String name = reportChapter.line().initiative().name();
+            for (RatedIndicator indicator : reportChapter.indicators()) {
                 figures.values(indicator)
-                        .forEach(it -> rows.add(prepend(name, prepend(IndicatorFigures.title(indicator), it))));
+                        .forEach(it -> rows.add(prepend(name, prepend(IndicatorChartBuilder.title(indicator), it))));
             }
         }
-        sheet(workbook, "results.values", prepend("initiative", prepend("indicator", IndicatorFigures.COLUMNS)), rows);
+        sheet(workbook, "results.values", prepend("initiative", prepend("indicator", IndicatorChartBuilder.COLUMNS)), rows);
     }
 
     /** The last column says which year the figures are for. */
-    private void moneySheet(Workbook workbook, ReportSection section, List<Chapter> chapters, Object year) {
+    private void moneySheet(Workbook workbook, ReportSection section, List<ReportChapter> chapters, Object year) {
         sheet(
                 workbook,
                 section.titleKey(),
@@ -149,15 +149,15 @@ public class ReportWorkbook {
         return prepend("initiative", section.columns());
     }
 
-    private List<List<Object>> rows(ReportSection section, List<Chapter> chapters) {
+    private List<List<Object>> rows(ReportSection section, List<ReportChapter> chapters) {
         List<List<Object>> rows = new ArrayList<>();
-        for (Chapter chapter : chapters) {
-            content.of(section, chapter)
-                    .forEach(it -> rows.add(prepend(chapter.line().initiative().name(), it)));
+        for (ReportChapter reportChapter : chapters) {
+            content.of(section, reportChapter)
+                    .forEach(it -> rows.add(prepend(reportChapter.line().initiative().name(), it)));
         }
         if (section == ReportSection.INITIATIVES) {
             chapters.stream()
-                    .filter(Chapter::changed)
+                    .filter(ReportChapter::changed)
                     .forEach(it -> rows.add(List.of(it.line().initiative().name(), text.get("integrity.warning"))));
         }
         return rows;

@@ -86,7 +86,7 @@ public class GlobalSearch {
         if (!exact.groups().isEmpty()) {
             return exact;
         }
-        return correct(new Spelling(SearchTerms.of(text)), only)
+        return correct(new SearchTypoCorrector(SearchTerms.of(text)), only)
                 .map(corrected -> new Results(
                         exact.found(), asTyped(corrected, only, limit).groups(), corrected))
                 .filter(it -> !it.groups().isEmpty())
@@ -94,13 +94,13 @@ public class GlobalSearch {
     }
 
     /** The correction comes only from texts that the user may read, so it reveals nothing about other records. */
-    private Optional<String> correct(Spelling spelling, String only) {
-        if (!spelling.isCorrectable()) {
+    private Optional<String> correct(SearchTypoCorrector searchTypoCorrector, String only) {
+        if (!searchTypoCorrector.isCorrectable()) {
             return Optional.empty();
         }
-        return spelling.correct(Stream.of(records.similarTexts(spelling, only, SAMPLES), tasks.names(), pages.labels())
+        return searchTypoCorrector.correct(Stream.of(records.similarTexts(searchTypoCorrector, only, SAMPLES), tasks.names(), pages.labels())
                         .flatMap(Function.identity()))
-                .or(() -> spelling.correct(spelling.halves().stream()
+                .or(() -> searchTypoCorrector.correct(searchTypoCorrector.halves().stream()
                         .flatMap(half -> hits(nameSearch.find(half, SAMPLES)))
                         .map(SearchHit::title)));
     }

@@ -36,13 +36,13 @@ public class NameSearch {
 
     private final InitiativeList list;
     private final Initiatives initiatives;
-    private final ParticipantSearch actors;
+    private final ParticipantSearch participantSearch;
     private final RoundList items;
 
-    NameSearch(InitiativeList list, Initiatives initiatives, ParticipantSearch actors, RoundList items) {
+    NameSearch(InitiativeList list, Initiatives initiatives, ParticipantSearch participantSearch, RoundList items) {
         this.list = list;
         this.initiatives = initiatives;
-        this.actors = actors;
+        this.participantSearch = participantSearch;
         this.items = items;
     }
 
@@ -51,7 +51,7 @@ public class NameSearch {
             return Found.NOTHING;
         }
         List<ParticipantSearch.Found> found =
-                inAnyForm(actors::find, ParticipantSearch.Found::name, ParticipantSearch.Found::id, text, limit);
+                inAnyForm(participantSearch::find, ParticipantSearch.Found::name, ParticipantSearch.Found::id, text, limit);
         Map<UUID, Initiative> of =
                 initiatives
                         .all(found.stream()
@@ -106,11 +106,11 @@ public class NameSearch {
                 it -> NameNormaliser.of(it.name()).startsWith(begin);
         List<InitiativeList.Row> first = list.page(filter, null, limit).items();
         // the list is sorted by name, so a cursor at the text finds the names that start with it
-        String there =
+        String startCursor =
                 Cursor.of(text.strip().toLowerCase(Locale.ROOT), new UUID(0, 0)).encoded();
         List<InitiativeList.Row> further = first.size() < limit
                 ? List.of()
-                : list.page(filter, there, limit).items();
+                : list.page(filter, startCursor, limit).items();
         return Stream.of(
                         first.stream().filter(begins),
                         further.stream().filter(begins),

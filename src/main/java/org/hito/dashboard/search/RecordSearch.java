@@ -31,7 +31,7 @@ class RecordSearch {
     private static final Rows<SearchHit> ROW = Rows.of(SearchHit.class);
 
     private final SearchFields fields;
-    private final ReadableFiles files;
+    private final FileSearchFilter files;
     private final JdbcClient jdbc;
     private final InitiativeAccess access;
     private final People people;
@@ -40,7 +40,7 @@ class RecordSearch {
 
     RecordSearch(
             SearchFields fields,
-            ReadableFiles files,
+            FileSearchFilter files,
             JdbcClient jdbc,
             InitiativeAccess access,
             People people,
@@ -83,15 +83,15 @@ class RecordSearch {
     }
 
     /** The texts of readable records that match except for a typo. */
-    Stream<String> similarTexts(Spelling spelling, String only, int limit) {
+    Stream<String> similarTexts(SearchTypoCorrector searchTypoCorrector, String only, int limit) {
         List<Field> chosen = ofType(only)
-                .filter(fields.containing(spelling.indexPatterns())::contains)
+                .filter(fields.containing(searchTypoCorrector.indexPatterns())::contains)
                 .toList();
         return query(
                         chosen,
-                        spelling.terms(),
+                        searchTypoCorrector.terms(),
                         limit,
-                        (field, scope) -> select(field, field.text(), resembles(field, spelling, scope), scope))
+                        (field, scope) -> select(field, field.text(), resembles(field, searchTypoCorrector, scope), scope))
                 .stream()
                 .map(SearchHit::title);
     }
@@ -138,8 +138,8 @@ class RecordSearch {
         List<String> conditions = new ArrayList<>();
         terms.indexPatterns().forEach(it -> conditions.add(like + scope.parameter(it)));
         // Normalising a text is the main cost, so skip this check if the conditions above cover every word.
-        String words = scope.parameter(SearchPatterns.all(terms.stems()));
-        conditions.add("(cardinality(%1$s) = %2$d OR %3$sALL (%1$s))".formatted(words, conditions.size(), like));
+        String stemsParameter = scope.parameter(SearchPatterns.all(terms.stems()));
+        conditions.add("(cardinality(%1$s) = %2$d OR %3$sALL (%1$s))".formatted(stemsParameter, conditions.size(), like));
         List<String> forms = terms.words().stream()
                 .filter(SearchWord::hasOtherForms)
                 .map(SearchWord::regex)
@@ -150,10 +150,10 @@ class RecordSearch {
         return String.join(" AND ", conditions);
     }
 
-    private static String resembles(Field field, Spelling spelling, UserScope scope) {
-        String patterns = scope.parameter(spelling.indexPatterns().toArray(String[]::new));
+    private static String resembles(Field field, SearchTypoCorrector searchTypoCorrector, UserScope scope) {
+        String patterns = scope.parameter(searchTypoCorrector.indexPatterns().toArray(String[]::new));
         return "searchable_text(%s) LIKE ANY (%s) AND %s"
-                .formatted(field.text(), patterns, matchesAll(field, spelling.regexes(), scope));
+                .formatted(field.text(), patterns, matchesAll(field, searchTypoCorrector.regexes(), scope));
     }
 
     /** {@code coalesce} keeps the planner from testing the expressions on its statistics. */

@@ -33,12 +33,12 @@ class AlertAccess {
         lines.forEach((initiative, all) -> {
             Sight sight = Objects.requireNonNull(sights.get(initiative));
             for (StatusLine line : all) {
-                ReadRule rule = line.rule();
+                AlertVisibility rule = line.rule();
                 if (rule.alwaysAllows(sight)) {
                     readable.add(line);
                 } else if (rule.project() != null) {
                     byProject.put(line, rule.project());
-                } else if (rule.equals(ReadRule.YEAR)) {
+                } else if (rule.equals(AlertVisibility.YEAR)) {
                     byYear.put(line, initiative);
                 }
             }

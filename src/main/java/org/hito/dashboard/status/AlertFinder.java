@@ -20,7 +20,7 @@ import org.hito.results.reading.Reading;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the problems of one initiative, such as overdue work or a funding gap. {@link Thresholds} decides how serious they
+ * Finds the problems of one initiative, such as overdue work or a funding gap. {@link AlertSeverityRater} decides how serious they
  * are.
  */
 final class AlertFinder {
@@ -47,7 +47,7 @@ final class AlertFinder {
             facts.votes().forEach(finder::checkVote);
         }
         facts.actions().forEach(it -> ofAction(it, facts.url(it), today).ifPresent(finder.alerts::add));
-        MovedDate.find(facts).forEach(it -> it.alert(today).ifPresent(finder.alerts::add));
+        RescheduledItem.find(facts).forEach(it -> it.alert(today).ifPresent(finder.alerts::add));
         facts.indicators().forEach(finder::checkIndicator);
         facts.funding().overdue().forEach(finder::checkPledge);
         facts.funding().totals().forEach(finder::checkGap);
@@ -59,13 +59,13 @@ final class AlertFinder {
     private void checkMilestone(Initiative initiative) {
         Phase phase = initiative.phase();
         if (initiative.status() == InitiativeStatus.ON_HOLD) {
-            add(Signal.INITIATIVE_ON_HOLD, 0, ReadRule.INITIATIVE, home);
+            add(Signal.INITIATIVE_ON_HOLD, 0, AlertVisibility.INITIATIVE, home);
         } else if (phase != null && !initiative.milestone(phase).status().approved()) {
             LocalDate planned = initiative.milestone(phase).planned();
             addIfPast(
                     Signal.MILESTONE_OVERDUE,
                     planned,
-                    ReadRule.INITIATIVE,
+                    AlertVisibility.INITIATIVE,
                     facts.milestonesUrl(),
                     phase.milestone(),
                     phase);
@@ -77,9 +77,9 @@ final class AlertFinder {
         String url = "/rounds/" + matter.round();
         if (matter.lapses() > 0) {
             alerts.add(Alert.overdue(
-                    Signal.VOTE_LAPSED, vote.day(), today, ReadRule.COUNCIL, url, matter, matter.lapses()));
+                    Signal.VOTE_LAPSED, vote.day(), today, AlertVisibility.COUNCIL, url, matter, matter.lapses()));
         } else {
-            addIfPast(Signal.STEP_OVERDUE, vote.day(), ReadRule.COUNCIL, url, matter);
+            addIfPast(Signal.STEP_OVERDUE, vote.day(), AlertVisibility.COUNCIL, url, matter);
         }
     }
 
@@ -116,7 +116,7 @@ final class AlertFinder {
 
     /** Links to the list of next steps, because only those who may do a task can open it. */
     private void addTask(Signal signal, OverdueTask task) {
-        addIfPast(signal, task.due(), ReadRule.TEAM, home + "#next-title", task.row());
+        addIfPast(signal, task.due(), AlertVisibility.TEAM, home + "#next-title", task.row());
     }
 
     private void checkYearTask(OverdueTask task) {
@@ -125,7 +125,7 @@ final class AlertFinder {
             addIfPast(
                     task.signal(),
                     task.due(),
-                    ReadRule.YEAR,
+                    AlertVisibility.YEAR,
                     facts.yearUrl(),
                     String.valueOf(operatingYear.number()),
                     operatingYear.nextPeriod().number(),
@@ -136,11 +136,11 @@ final class AlertFinder {
     static Optional<Alert> ofAction(YearAction action, String url, LocalDate today) {
         if (action.late(today)) {
             return Optional.of(
-                    Alert.overdue(Signal.ACTION_OVERDUE, action.end(), today, ReadRule.YEAR, url, action.name()));
+                    Alert.overdue(Signal.ACTION_OVERDUE, action.end(), today, AlertVisibility.YEAR, url, action.name()));
         }
         return action.ahead() && action.start().isBefore(today)
                 ? Optional.of(Alert.overdue(
-                        Signal.ACTION_NOT_STARTED, action.start(), today, ReadRule.YEAR, url, action.name()))
+                        Signal.ACTION_NOT_STARTED, action.start(), today, AlertVisibility.YEAR, url, action.name()))
                 : Optional.empty();
     }
 
@@ -148,12 +148,12 @@ final class AlertFinder {
         String url = "/indicators/" + read.indicator().id();
         String name = read.indicator().name();
         if (read.reading() == Reading.OFF_COURSE) {
-            add(Signal.INDICATOR_OFF_TARGET, 0, ReadRule.INITIATIVE, url, name, read);
+            add(Signal.INDICATOR_OFF_TARGET, 0, AlertVisibility.INITIATIVE, url, name, read);
         } else if (read.reading() == Reading.BEHIND) {
-            add(Signal.INDICATOR_BEHIND, 0, ReadRule.INITIATIVE, url, name, read);
+            add(Signal.INDICATOR_BEHIND, 0, AlertVisibility.INITIATIVE, url, name, read);
         }
         if (facts.initiative().status() == InitiativeStatus.OPERATING) {
-            addIfPast(Signal.MEASUREMENT_OVERDUE, read.due(), ReadRule.INITIATIVE, url, name);
+            addIfPast(Signal.MEASUREMENT_OVERDUE, read.due(), AlertVisibility.INITIATIVE, url, name);
         }
     }
 
@@ -161,7 +161,7 @@ final class AlertFinder {
         addIfPast(
                 Signal.PLEDGE_OVERDUE,
                 pledge.due(),
-                ReadRule.TEAM,
+                AlertVisibility.TEAM,
                 "/contributions/" + pledge.id(),
                 pledge.contributor(),
                 pledge.outstanding(),
@@ -175,7 +175,7 @@ final class AlertFinder {
             add(
                     Signal.FUNDING_GAP,
                     percent,
-                    ReadRule.INITIATIVE,
+                    AlertVisibility.INITIATIVE,
                     home + "/funding",
                     coverage.missing(),
                     coverage.currency(),
@@ -191,7 +191,7 @@ final class AlertFinder {
             // A hold is a decision and a lapsed condition is a failure, so the table can rate them differently.
             int extent = project.stopped() ? 1 : 0;
             found.add(new Alert(
-                    Signal.FUNDS_FROZEN, extent, ReadRule.ofProject(project.id()), url, List.of(project.name())));
+                    Signal.FUNDS_FROZEN, extent, AlertVisibility.ofProject(project.id()), url, List.of(project.name())));
         }
         if (project.held()) {
             return found;
@@ -199,22 +199,22 @@ final class AlertFinder {
         LocalDate deliverable = project.deliverableDue();
         if (deliverable != null && deliverable.isBefore(today)) {
             found.add(
-                    Alert.overdue(Signal.DELIVERABLE_OVERDUE, deliverable, today, ReadRule.TEAM, url, project.name()));
+                    Alert.overdue(Signal.DELIVERABLE_OVERDUE, deliverable, today, AlertVisibility.TEAM, url, project.name()));
         }
         for (OverdueTask task : tasks) {
             // during execution, tasks take their due date from the deliverable that was reported above
             if (project.id().equals(task.row().project()) && !task.due().equals(deliverable)) {
-                found.add(Alert.overdue(task.signal(), task.due(), today, ReadRule.TEAM, url, project.name()));
+                found.add(Alert.overdue(task.signal(), task.due(), today, AlertVisibility.TEAM, url, project.name()));
             }
         }
         return found;
     }
 
-    private void add(Signal signal, int extent, ReadRule rule, String url, Object... arguments) {
+    private void add(Signal signal, int extent, AlertVisibility rule, String url, Object... arguments) {
         alerts.add(new Alert(signal, extent, rule, url, List.of(arguments)));
     }
 
-    private void addIfPast(Signal signal, @Nullable LocalDate due, ReadRule rule, String url, Object... arguments) {
+    private void addIfPast(Signal signal, @Nullable LocalDate due, AlertVisibility rule, String url, Object... arguments) {
         if (due != null && due.isBefore(today)) {
             alerts.add(Alert.overdue(signal, due, today, rule, url, arguments));
         }

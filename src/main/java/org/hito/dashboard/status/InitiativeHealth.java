@@ -88,16 +88,16 @@ public class InitiativeHealth {
         Map<UUID, List<Alert>> alerts =
                 facts.stream().collect(toMap(it -> it.initiative().id(), it -> AlertFinder.find(it, today)));
         Map<UUID, List<StatusLine>> lines =
-                facts.stream().collect(toMap(it -> it.initiative().id(), it -> new ArrayList<>(MovedDate.find(it))));
+                facts.stream().collect(toMap(it -> it.initiative().id(), it -> new ArrayList<>(RescheduledItem.find(it))));
         lines.forEach((id, all) -> all.addAll(alerts.getOrDefault(id, List.of())));
         Set<StatusLine> readable = alertAccess.readable(lines, sights);
-        Thresholds thresholds = new Thresholds(decisions);
+        AlertSeverityRater alertSeverityRater = new AlertSeverityRater(decisions);
         return facts.stream()
-                .map(it -> health(it, alerts.getOrDefault(it.initiative().id(), List.of()), readable, thresholds))
+                .map(it -> health(it, alerts.getOrDefault(it.initiative().id(), List.of()), readable, alertSeverityRater))
                 .collect(toMap(Health::initiative, Function.identity()));
     }
 
-    private Health health(StatusFacts facts, List<Alert> alerts, Set<StatusLine> readable, Thresholds thresholds) {
+    private Health health(StatusFacts facts, List<Alert> alerts, Set<StatusLine> readable, AlertSeverityRater alertSeverityRater) {
         List<Rating> ratings = new ArrayList<>();
         for (Dimension dimension : Dimension.values()) {
             Level worst = facts.applies(dimension) ? Level.ON_TRACK : Level.NOT_APPLICABLE;
@@ -106,14 +106,14 @@ public class InitiativeHealth {
                 if (alert.signal().dimension() != dimension) {
                     continue;
                 }
-                Level level = thresholds.rate(alert);
+                Level level = alertSeverityRater.rate(alert);
                 worst = worst.worse(level);
                 if (level.needsAttention() && readable.contains(alert)) {
                     reasons.add(new Reason(level, texts.of(alert), alert.url()));
                 }
             }
             if (dimension == Dimension.FUNDING) {
-                reasons.addAll(overdueTotals(facts, alerts, readable, thresholds));
+                reasons.addAll(overdueTotals(facts, alerts, readable, alertSeverityRater));
             }
             reasons.sort(Health.WORST_FIRST);
             ratings.add(new Rating(dimension, worst, reasons.stream().distinct().toList()));
@@ -123,7 +123,7 @@ public class InitiativeHealth {
                 ratings.stream().map(Rating::level).reduce(Level.NOT_APPLICABLE, Level::worse),
                 List.copyOf(ratings),
                 facts.funding().totals().stream().map(Money::of).toList(),
-                MovedDate.find(facts).stream()
+                RescheduledItem.find(facts).stream()
                         .filter(readable::contains)
                         .map(it -> new Rescheduled(
                                 texts.nameOf(it), it.first(), it.due(), it.grounds(), texts.of(it), it.url()))
@@ -132,10 +132,10 @@ public class InitiativeHealth {
 
     /** One reason per currency in place of the overdue pledges that the reader may not see. */
     private List<Reason> overdueTotals(
-            StatusFacts facts, List<Alert> alerts, Set<StatusLine> readable, Thresholds thresholds) {
+            StatusFacts facts, List<Alert> alerts, Set<StatusLine> readable, AlertSeverityRater alertSeverityRater) {
         Level level = alerts.stream()
                 .filter(it -> it.signal() == Signal.PLEDGE_OVERDUE && !readable.contains(it))
-                .map(thresholds::rate)
+                .map(alertSeverityRater::rate)
                 .reduce(Level.ON_TRACK, Level::worse);
         if (!level.needsAttention()) {
             return List.of();

@@ -85,7 +85,7 @@ public class RecordStatuses {
                 ? asOfReader.now(() -> rounds.restrictedDocuments(sights.keySet()))
                 : Map.of();
         Map<UUID, List<ProjectSummary>> projectsOf = readableProjects(sights.keySet());
-        Thresholds thresholds = new Thresholds(decisions);
+        AlertSeverityRater alertSeverityRater = new AlertSeverityRater(decisions);
         List<RecordStatus> records = new ArrayList<>();
         for (StatusFacts facts : loader.load(
                 all.stream().filter(it -> sights.containsKey(it.id())).toList())) {
@@ -93,7 +93,7 @@ public class RecordStatuses {
                 continue;
             }
             UUID id = facts.initiative().id();
-            Rater rater = new Rater(facts, thresholds);
+            Rater rater = new Rater(facts, alertSeverityRater);
             RunningYear year = facts.year();
             boolean recused = sights.get(id) == Sight.BODY
                     && recusals.getOrDefault(id, RestrictedDocuments.NONE).all();
@@ -125,10 +125,10 @@ public class RecordStatuses {
         private final StatusFacts facts;
         private final Map<String, Level> levelsByUrl;
 
-        Rater(StatusFacts facts, Thresholds thresholds) {
+        Rater(StatusFacts facts, AlertSeverityRater alertSeverityRater) {
             this.facts = facts;
             this.levelsByUrl = AlertFinder.find(facts, calendar.today()).stream()
-                    .collect(toMap(Alert::url, thresholds::rate, Level::worse));
+                    .collect(toMap(Alert::url, alertSeverityRater::rate, Level::worse));
         }
 
         RecordStatus action(RunningYear year, YearAction action) {

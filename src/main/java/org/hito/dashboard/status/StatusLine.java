@@ -11,5 +11,5 @@ interface StatusLine {
     /** The arguments of the message, which {@link StatusTexts} formats for the reader. */
     List<Object> arguments();
 
-    ReadRule rule();
+    AlertVisibility rule();
 }

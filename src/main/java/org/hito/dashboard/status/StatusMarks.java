@@ -90,13 +90,13 @@ public class StatusMarks {
 
     /** The level of an action of an approved plan. */
     public Level action(YearAction action, List<DateMove> moves) {
-        Thresholds thresholds = new Thresholds(decisions);
+        AlertSeverityRater alertSeverityRater = new AlertSeverityRater(decisions);
         LocalDate today = calendar.today();
         return Stream.of(
                         AlertFinder.ofAction(action, "", today),
-                        MovedDate.of(action, moves, "").alert(today))
+                        RescheduledItem.of(action, moves, "").alert(today))
                 .flatMap(Optional::stream)
-                .map(thresholds::rate)
+                .map(alertSeverityRater::rate)
                 .reduce(Level.ON_TRACK, Level::worse);
     }
 
@@ -116,15 +116,15 @@ public class StatusMarks {
         }
         Set<UUID> owners = running.stream().map(RunningProject::initiative).collect(Collectors.toSet());
         List<OverdueTask> tasks = OverdueTask.among(taskList.openInProjects(ids), calendar);
-        Thresholds thresholds = new Thresholds(decisions);
+        AlertSeverityRater alertSeverityRater = new AlertSeverityRater(decisions);
         SingletonSupplier<Map<UUID, Sight>> sights = SingletonSupplier.of(() -> access.sights(initiatives.all(owners)));
         Map<UUID, Mark> marks = new HashMap<>();
         for (RunningProject project : running) {
             AlertFinder.ofProject(project, tasks, calendar.today()).stream()
-                    .filter(it -> thresholds.rate(it).needsAttention())
-                    .max(Comparator.comparing(thresholds::rate))
+                    .filter(it -> alertSeverityRater.rate(it).needsAttention())
+                    .max(Comparator.comparing(alertSeverityRater::rate))
                     .map(it -> new Mark(
-                            thresholds.rate(it), reason(it, sights.obtain().get(project.initiative()))))
+                            alertSeverityRater.rate(it), reason(it, sights.obtain().get(project.initiative()))))
                     .ifPresent(it -> marks.put(project.id(), it));
         }
         return marks;
@@ -137,6 +137,6 @@ public class StatusMarks {
 
     private Level rate(Signal signal, LocalDate due) {
         long days = ChronoUnit.DAYS.between(due, calendar.today());
-        return days > 0 ? new Thresholds(decisions).rate(signal, days) : Level.ON_TRACK;
+        return days > 0 ? new AlertSeverityRater(decisions).rate(signal, days) : Level.ON_TRACK;
     }
 }

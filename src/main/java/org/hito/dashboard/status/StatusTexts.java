@@ -49,7 +49,7 @@ class StatusTexts {
         return of(line.key(), line.arguments());
     }
 
-    String nameOf(MovedDate moved) {
+    String nameOf(RescheduledItem moved) {
         return moved.name() instanceof Phase phase
                 ? of("report.milestone", List.of(phase.number(), phrase("Phase." + phase)))
                 : of("report.moved." + moved.kind(), List.of(moved.name()));

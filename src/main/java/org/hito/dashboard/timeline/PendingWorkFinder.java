@@ -168,9 +168,9 @@ class PendingWorkFinder {
 
     /** Falls back to the administrators if nobody is responsible. */
     private List<String> displayNames(Set<UUID> ids, Map<UUID, PersonView> known) {
-        List<PersonView> there =
+        List<PersonView> responsiblePeople =
                 ids.stream().map(known::get).filter(Objects::nonNull).toList();
-        return (there.isEmpty() ? people.having(Role.ADMINISTRATOR) : there)
+        return (responsiblePeople.isEmpty() ? people.having(Role.ADMINISTRATOR) : responsiblePeople)
                 .stream().map(PersonView::displayName).sorted().toList();
     }
 }

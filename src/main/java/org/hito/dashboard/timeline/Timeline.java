@@ -110,29 +110,29 @@ public class Timeline {
         return page(filter, after, limit, Integer.MAX_VALUE);
     }
 
-    /** @param told the maximum number of pending items listed per initiative */
+    /** @param maxPendingItems the maximum number of pending items listed per initiative */
     @Transactional(readOnly = true)
-    public PageOf<Line> page(InitiativeList.Filter filter, @Nullable String after, int limit, int told) {
+    public PageOf<Line> page(InitiativeList.Filter filter, @Nullable String after, int limit, int maxPendingItems) {
         return initiatives
                 .page(filter, after, limit)
-                .with(found -> lines(found.stream().filter(Row::whole).toList(), told));
+                .with(found -> lines(found.stream().filter(Row::whole).toList(), maxPendingItems));
     }
 
-    private List<Line> lines(List<Row> rows, int told) {
+    private List<Line> lines(List<Row> rows, int maxPendingItems) {
         Set<UUID> ids = rows.stream().map(Row::id).collect(toSet());
         if (ids.isEmpty()) {
             return List.of();
         }
         Set<UUID> atWork = withVisibleWork(ids);
         List<Open> votes = rounds.openIn(ids);
-        Set<String> asked = votes.stream().map(it -> it.item().toString()).collect(toSet());
+        Set<String> itemsInVote = votes.stream().map(it -> it.item().toString()).collect(toSet());
         List<TaskRow> open = tasks.openIn(ids);
         Map<UUID, PendingSummary> waiting = pendingWorkFinder.of(
                 open.stream()
-                        .filter(it -> atWork.contains(it.initiative()) || asked.contains(it.businessKey()))
+                        .filter(it -> atWork.contains(it.initiative()) || itemsInVote.contains(it.businessKey()))
                         .toList(),
                 atWork,
-                told);
+                maxPendingItems);
         Map<UUID, Health> healthOf = health.of(ids);
         Map<UUID, Council> councils = councils(rows);
         Map<UUID, Next> next = new HashMap<>();

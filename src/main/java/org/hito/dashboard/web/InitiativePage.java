@@ -28,7 +28,7 @@ class InitiativePage {
     private final TeamAccess team;
     private final MilestonePlanHistory plan;
     private final DateFormatter dateFormatter;
-    private final ObjectProvider<OverviewFollowUps> beside;
+    private final ObjectProvider<OverviewFollowUps> followUps;
     private final ObjectProvider<ClosureSummaries> ends;
     private final InitiativeStatusSection status;
 
@@ -39,7 +39,7 @@ class InitiativePage {
             TeamAccess team,
             MilestonePlanHistory plan,
             DateFormatter dateFormatter,
-            ObjectProvider<OverviewFollowUps> beside,
+            ObjectProvider<OverviewFollowUps> followUps,
             ObjectProvider<ClosureSummaries> ends,
             InitiativeStatusSection status) {
         this.access = access;
@@ -48,7 +48,7 @@ class InitiativePage {
         this.team = team;
         this.plan = plan;
         this.dateFormatter = dateFormatter;
-        this.beside = beside;
+        this.followUps = followUps;
         this.ends = ends;
         this.status = status;
     }
@@ -82,7 +82,7 @@ class InitiativePage {
     }
 
     private List<OverviewFollowUps.Line> overviewLines(Initiative initiative) {
-        return beside.orderedStream()
+        return followUps.orderedStream()
                 .flatMap(it -> it.beside(initiative).stream())
                 .toList();
     }

@@ -97,12 +97,12 @@ class ParticipantApi {
     @Operation(operationId = "actor_data", summary = "List the organisations that take part in an initiative")
     Register data(@PathVariable String id) {
         Initiative initiative = access.visible(Ids.ofInitiative(id));
-        List<RegisteredParticipant> actors = register.of(initiative.id());
-        ParticipantKindsPolicy.Verdict verdict = verdict(actors);
+        List<RegisteredParticipant> participants = register.of(initiative.id());
+        ParticipantKindsPolicy.Verdict verdict = verdict(participants);
         Map<UUID, List<ContributionSummary>> given = contributionsByOrganisation(initiative);
         boolean team = access.sight(initiative) == Sight.TEAM;
         return new Register(
-                actors.stream()
+                participants.stream()
                         .map(it -> new Item(
                                 team ? it.actor() : it.actor().withoutContact(),
                                 it.organisation(),
@@ -121,8 +121,8 @@ class ParticipantApi {
                         Contribution::organisation, Collectors.mapping(ContributionSummary::of, Collectors.toList())));
     }
 
-    private static ParticipantKindsPolicy.Verdict verdict(List<RegisteredParticipant> actors) {
+    private static ParticipantKindsPolicy.Verdict verdict(List<RegisteredParticipant> participants) {
         return ParticipantKindsPolicy.check(
-                actors.stream().map(RegisteredParticipant::actor).toList());
+                participants.stream().map(RegisteredParticipant::actor).toList());
     }
 }

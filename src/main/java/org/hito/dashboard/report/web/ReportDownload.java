@@ -43,7 +43,7 @@ class ReportDownload {
 
     private final ReportLoader gather;
     private final GoalReport goalReport;
-    private final ReportPdf paper;
+    private final ReportPdf reportPdf;
     private final ReportWorkbook workbook;
     private final ReportProgress progress;
     private final CommunityCalendar calendar;
@@ -52,14 +52,14 @@ class ReportDownload {
     ReportDownload(
             ReportLoader gather,
             GoalReport goalReport,
-            ReportPdf paper,
+            ReportPdf reportPdf,
             ReportWorkbook workbook,
             ReportProgress progress,
             CommunityCalendar calendar,
             DateFormatter dateFormatter) {
         this.gather = gather;
         this.goalReport = goalReport;
-        this.paper = paper;
+        this.reportPdf = reportPdf;
         this.workbook = workbook;
         this.progress = progress;
         this.calendar = calendar;
@@ -100,7 +100,7 @@ class ReportDownload {
         List<GoalProgress> goals = goalReport.of(content.chapters().stream()
                 .map(it -> it.line().initiative().id())
                 .toList());
-        byte[] report = pdf ? paper.print(content, goals) : workbook(content, goals);
+        byte[] report = pdf ? reportPdf.print(content, goals) : workbook(content, goals);
         progress.end();
         return file("hito-" + last + "." + format, pdf ? MediaType.APPLICATION_PDF : XLSX, report);
     }
@@ -110,7 +110,7 @@ class ReportDownload {
     @Operation(summary = "Download the progress by regional goal as a PDF")
     ResponseEntity<byte[]> goalsPdf() {
         return file(
-                "hito-goals-" + calendar.today() + ".pdf", MediaType.APPLICATION_PDF, paper.print(goalReport.all()));
+                "hito-goals-" + calendar.today() + ".pdf", MediaType.APPLICATION_PDF, reportPdf.print(goalReport.all()));
     }
 
     @GetMapping({"/goals/progress.xlsx", "/api/goals/progress.xlsx"})

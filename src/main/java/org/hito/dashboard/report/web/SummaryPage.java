@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.dashboard.goal.GoalReport;
-import org.hito.dashboard.report.IndicatorFigures;
+import org.hito.dashboard.report.IndicatorChartBuilder;
 import org.hito.dashboard.report.PeriodChoices;
 import org.hito.dashboard.report.ReportAchievements;
 import org.hito.dashboard.report.ReportLoader;
@@ -32,12 +32,12 @@ class SummaryPage {
     /** A summary of several initiatives shows the first two charts of each, up to this number. */
     private static final int CHARTS = 4;
 
-    record InitiativeChart(ReportAchievements.Item initiative, IndicatorFigures.Figure figure) {}
+    record InitiativeChart(ReportAchievements.Item initiative, IndicatorChartBuilder.Figure figure) {}
 
     private final ReportLoader gather;
     private final GoalReport goalReport;
     private final PeriodChoices choices;
-    private final IndicatorFigures figures;
+    private final IndicatorChartBuilder figures;
     private final ReportComments comments;
     private final CommunityCalendar calendar;
     private final CommunityProfile community;
@@ -46,7 +46,7 @@ class SummaryPage {
             ReportLoader gather,
             GoalReport goalReport,
             PeriodChoices choices,
-            IndicatorFigures figures,
+            IndicatorChartBuilder figures,
             ReportComments comments,
             CommunityCalendar calendar,
             CommunityProfile community) {

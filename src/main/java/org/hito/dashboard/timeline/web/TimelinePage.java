@@ -46,12 +46,12 @@ class TimelinePage {
         Filter filter = filterParams.toFilter();
         PageOf<Line> page = timeline.page(filter, after, PageLimit.DEFAULT, WAITING);
         List<Line> lines = page.items().stream().sorted(LATEST_FIRST).toList();
-        TimeAxis axis = new TimeAxis(Way.days(lines, calendar), calendar.today());
+        TimeAxis axis = new TimeAxis(TimelineBar.days(lines, calendar), calendar.today());
         model.addAttribute("filter", filter);
         model.addAttribute("filtered", !filter.equals(Filter.ALL));
         model.addAttribute("statuses", InitiativeStatus.values());
         model.addAttribute("phases", Phase.values());
-        List<Way> ways = lines.stream().map(it -> Way.of(it, axis, calendar)).toList();
+        List<TimelineBar> ways = lines.stream().map(it -> TimelineBar.of(it, axis, calendar)).toList();
         model.addAttribute("ways", ways);
         model.addAttribute("first", ways.stream().limit(OPEN).toList());
         model.addAttribute("others", ways.stream().skip(OPEN).toList());

@@ -10,7 +10,7 @@ import org.springframework.util.function.SingletonSupplier;
  * Rates how serious a status alert is, with the region's DMN decision table, or with Hito's default table for a kind of
  * alert that the region's omits. An instance serves one request, and loads the table only if there is an alert.
  */
-final class Thresholds {
+final class AlertSeverityRater {
 
     private static final String DECISION = "initiative-status";
     private static final String DEFAULTS = "bpmn/operation/initiative-status.dmn";
@@ -22,7 +22,7 @@ final class Thresholds {
 
     private final SingletonSupplier<Decisions.Table> table;
 
-    Thresholds(Decisions decisions) {
+    AlertSeverityRater(Decisions decisions) {
         this.table = SingletonSupplier.of(
                 () -> RequestCache.read(new Key(), () -> decisions.latestWithDefaults(DECISION, DEFAULTS, "signal")));
     }

@@ -30,13 +30,13 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
  * a workbook instead of the HTML.
  */
 @Component
-class ListDownloads implements HandlerInterceptor, WebMvcConfigurer {
+class ListExportInterceptor implements HandlerInterceptor, WebMvcConfigurer {
 
     private final KnownDifferences differences;
     private final CommunityCalendar calendar;
     private final MessageSource texts;
 
-    ListDownloads(@Lazy KnownDifferences differences, @Lazy CommunityCalendar calendar, MessageSource texts) {
+    ListExportInterceptor(@Lazy KnownDifferences differences, @Lazy CommunityCalendar calendar, MessageSource texts) {
         this.differences = differences;
         this.calendar = calendar;
         this.texts = texts;

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param firms the participating firms
  * @param changed whether one of its records is known to differ from the audit log
  */
-public record Chapter(
+public record ReportChapter(
         Timeline.Line line,
         YearFunds funds,
         List<PendingDecision> pending,

@@ -24,7 +24,7 @@ import org.hito.project.register.Project;
  * @param votes the open votes that the user may see
  * @param readsWork whether the user is a team member or an auditor; others get no contributions
  */
-record Ground(
+record InitiativeDependencies(
         Initiative initiative,
         InstitutionNameMatcher spellings,
         Map<Body, List<Seat>> seats,

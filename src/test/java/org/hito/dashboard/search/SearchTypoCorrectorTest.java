@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class SpellingTest {
+class SearchTypoCorrectorTest {
 
     @ParameterizedTest
     @CsvSource({
@@ -45,9 +45,9 @@ class SpellingTest {
         }
 
         assertThat(typos).isNotEmpty().allSatisfy(typo -> {
-            Spelling spelling = new Spelling(SearchTerms.of(typo));
-            assertThat(spelling.correct(Stream.of("Plan de " + word))).contains(word);
-            assertThat(spelling.indexPatterns()).anyMatch(it -> (" " + word).matches(it.replace("%", ".*")));
+            SearchTypoCorrector searchTypoCorrector = new SearchTypoCorrector(SearchTerms.of(typo));
+            assertThat(searchTypoCorrector.correct(Stream.of("Plan de " + word))).contains(word);
+            assertThat(searchTypoCorrector.indexPatterns()).anyMatch(it -> (" " + word).matches(it.replace("%", ".*")));
         });
     }
 
@@ -58,6 +58,6 @@ class SpellingTest {
         "PX-2026-001, PR-2026-001", "FACX 204, FACT 204", "facx, FACT204", "sol, Sal"
     })
     void twoTyposNumbersReferencesAndShortWordsAreNotCorrected(String typed, String text) {
-        assertThat(new Spelling(SearchTerms.of(typed)).correct(Stream.of(text))).isEmpty();
+        assertThat(new SearchTypoCorrector(SearchTerms.of(typed)).correct(Stream.of(text))).isEmpty();
     }
 }

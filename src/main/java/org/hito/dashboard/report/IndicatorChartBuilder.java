@@ -11,7 +11,7 @@ import org.springframework.stereotype.Component;
 
 /** Builds, for the management report, a chart and a table of values for each indicator that has measurements. */
 @Component
-public class IndicatorFigures {
+public class IndicatorChartBuilder {
 
     /** @param table has the indicator's name as its title */
     public record Figure(UUID indicator, IndicatorChart chart, ReportTable table) {}
@@ -23,7 +23,7 @@ public class IndicatorFigures {
 
     private final ReportText text;
 
-    IndicatorFigures(ReportText text) {
+    IndicatorChartBuilder(ReportText text) {
         this.text = text;
     }
 

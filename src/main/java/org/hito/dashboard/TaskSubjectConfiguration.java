@@ -22,7 +22,7 @@ import org.springframework.context.annotation.Configuration;
  * name can be told apart in the task list.
  */
 @Configuration(proxyBeanMethods = false)
-class SubjectsOfTasks {
+class TaskSubjectConfiguration {
 
     @Bean
     TaskSubjects conditionsOfTasks(ConditionList conditions) {

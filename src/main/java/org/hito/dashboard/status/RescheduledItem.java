@@ -15,7 +15,7 @@ import org.springframework.context.MessageSourceResolvable;
  * @param name an argument for {@link StatusTexts}
  * @param moves oldest first
  */
-record MovedDate(Kind kind, Object name, LocalDate due, boolean done, List<DateMove> moves, ReadRule rule, String url)
+record RescheduledItem(Kind kind, Object name, LocalDate due, boolean done, List<DateMove> moves, AlertVisibility rule, String url)
         implements StatusLine {
 
     enum Kind {
@@ -32,43 +32,43 @@ record MovedDate(Kind kind, Object name, LocalDate due, boolean done, List<DateM
     }
 
     /** Those of the open milestones, the running year and the outstanding pledges. */
-    static List<MovedDate> find(StatusFacts facts) {
+    static List<RescheduledItem> find(StatusFacts facts) {
         return Stream.of(milestones(facts), actions(facts), pledges(facts))
                 .flatMap(it -> it)
                 .filter(it -> !it.moves.isEmpty())
                 .toList();
     }
 
-    private static Stream<MovedDate> milestones(StatusFacts facts) {
+    private static Stream<RescheduledItem> milestones(StatusFacts facts) {
         return facts.initiative().milestones().stream()
                 .filter(it -> !it.status().approved())
-                .map(it -> new MovedDate(
+                .map(it -> new RescheduledItem(
                         Kind.MILESTONE,
                         it.phase(),
                         it.planned(),
                         false,
                         facts.moves().ofMilestone(it.phase()),
-                        ReadRule.COUNCIL,
+                        AlertVisibility.COUNCIL,
                         facts.milestonesUrl()));
     }
 
-    private static Stream<MovedDate> actions(StatusFacts facts) {
+    private static Stream<RescheduledItem> actions(StatusFacts facts) {
         return facts.actions().stream().map(it -> of(it, facts.moves().of(it.id()), facts.url(it)));
     }
 
-    static MovedDate of(YearAction action, List<DateMove> moves, String url) {
-        return new MovedDate(Kind.ACTION, action.name(), action.end(), action.done(), moves, ReadRule.YEAR, url);
+    static RescheduledItem of(YearAction action, List<DateMove> moves, String url) {
+        return new RescheduledItem(Kind.ACTION, action.name(), action.end(), action.done(), moves, AlertVisibility.YEAR, url);
     }
 
-    private static Stream<MovedDate> pledges(StatusFacts facts) {
+    private static Stream<RescheduledItem> pledges(StatusFacts facts) {
         return facts.funding().rescheduled().stream().flatMap(it -> Stream.ofNullable(it.due())
-                .map(due -> new MovedDate(
+                .map(due -> new RescheduledItem(
                         Kind.PLEDGE,
                         it.contributor(),
                         due,
                         false,
                         facts.moves().of(it.id()),
-                        ReadRule.TEAM,
+                        AlertVisibility.TEAM,
                         "/contributions/" + it.id())));
     }
 

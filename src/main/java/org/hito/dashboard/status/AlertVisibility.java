@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * Who may see a status alert: everyone who sees the initiative, or only those with access to its council, year, project or
  * team.
  */
-record ReadRule(Kind kind, @Nullable UUID project) {
+record AlertVisibility(Kind kind, @Nullable UUID project) {
 
     enum Kind {
         INITIATIVE,
@@ -18,13 +18,13 @@ record ReadRule(Kind kind, @Nullable UUID project) {
         TEAM
     }
 
-    static final ReadRule INITIATIVE = new ReadRule(Kind.INITIATIVE, null);
-    static final ReadRule COUNCIL = new ReadRule(Kind.COUNCIL, null);
-    static final ReadRule YEAR = new ReadRule(Kind.YEAR, null);
-    static final ReadRule TEAM = new ReadRule(Kind.TEAM, null);
+    static final AlertVisibility INITIATIVE = new AlertVisibility(Kind.INITIATIVE, null);
+    static final AlertVisibility COUNCIL = new AlertVisibility(Kind.COUNCIL, null);
+    static final AlertVisibility YEAR = new AlertVisibility(Kind.YEAR, null);
+    static final AlertVisibility TEAM = new AlertVisibility(Kind.TEAM, null);
 
-    static ReadRule ofProject(UUID project) {
-        return new ReadRule(Kind.PROJECT, project);
+    static AlertVisibility ofProject(UUID project) {
+        return new AlertVisibility(Kind.PROJECT, project);
     }
 
     /** Whether this access to the initiative is enough. If not, it depends on recusals and on the project. */

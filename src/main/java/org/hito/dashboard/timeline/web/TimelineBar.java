@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param legs its phases
  * @param operating the span from the launch to today, or null if it is not operating
  */
-public record Way(Line line, List<Leg> legs, @Nullable Stretch operating) {
+public record TimelineBar(Line line, List<Leg> legs, @Nullable Stretch operating) {
 
     public record Stretch(String from, String width) {}
 
@@ -58,7 +58,7 @@ public record Way(Line line, List<Leg> legs, @Nullable Stretch operating) {
                 .toList();
     }
 
-    static Way of(Line line, TimeAxis axis, CommunityCalendar calendar) {
+    static TimelineBar of(Line line, TimeAxis axis, CommunityCalendar calendar) {
         List<Leg> legs = new ArrayList<>();
         InitiativeStatus status = line.initiative().status();
         LocalDate from = begins(line, calendar);
@@ -80,7 +80,7 @@ public record Way(Line line, List<Leg> legs, @Nullable Stretch operating) {
             from = to;
         }
         boolean operates = status == InitiativeStatus.OPERATING && from.isBefore(calendar.today());
-        return new Way(line, legs, operates ? new Stretch(axis.at(from), axis.width(from, calendar.today())) : null);
+        return new TimelineBar(line, legs, operates ? new Stretch(axis.at(from), axis.width(from, calendar.today())) : null);
     }
 
     /** Returns the registration date, or the date of the first milestone if that is earlier. */

@@ -15,7 +15,7 @@ import org.springframework.stereotype.Component;
  * is decided file by file, which SQL cannot do.
  */
 @Component
-class ReadableFiles {
+class FileSearchFilter {
 
     private static final String TYPE = "file";
 
@@ -26,7 +26,7 @@ class ReadableFiles {
     private final Team team;
     private final People people;
 
-    ReadableFiles(ReadDocument documents, Team team, People people) {
+    FileSearchFilter(ReadDocument documents, Team team, People people) {
         this.documents = documents;
         this.team = team;
         this.people = people;

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.hito.platform.SearchPatterns;
 
 /** Corrects a one-letter typo in a search term, using the words of given texts as its dictionary. */
-record Spelling(SearchTerms terms) {
+record SearchTypoCorrector(SearchTerms terms) {
 
     private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{M}\\p{N}]+");
     private static final Pattern DIGIT = Pattern.compile("\\p{N}");
