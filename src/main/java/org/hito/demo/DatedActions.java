@@ -9,11 +9,11 @@ import org.jspecify.annotations.Nullable;
 class DatedActions implements Storyline {
 
     private final DemoActionRunner acts;
-    private final List<Action> told;
+    private final List<Action> actions;
 
-    DatedActions(DemoActionRunner acts, List<Action> told) {
+    DatedActions(DemoActionRunner acts, List<Action> actions) {
         this.acts = acts;
-        this.told = told.stream().sorted(Comparator.comparing(Action::day)).toList();
+        this.actions = actions.stream().sorted(Comparator.comparing(Action::day)).toList();
     }
 
     /** @param alone as for {@link Storyline#needsOwnTransaction} */
@@ -26,7 +26,7 @@ class DatedActions implements Storyline {
 
     @Override
     public int length() {
-        return told.size();
+        return actions.size();
     }
 
     @Override
@@ -36,21 +36,21 @@ class DatedActions implements Storyline {
 
     @Override
     public @Nullable NextStep advance(NextStep nextStep) {
-        Action action = told.get(nextStep.step());
+        Action action = actions.get(nextStep.step());
         acts.run(action.by(), action.what());
         return due(nextStep.step() + 1);
     }
 
     @Override
     public boolean needsOwnTransaction(NextStep nextStep) {
-        return told.get(nextStep.step()).alone();
+        return actions.get(nextStep.step()).alone();
     }
 
     private @Nullable NextStep due(int step) {
-        if (step == told.size()) {
+        if (step == actions.size()) {
             return null;
         }
-        Action action = told.get(step);
+        Action action = actions.get(step);
         return new NextStep(acts.timeOn(action.day(), action.by()), step, 0);
     }
 }

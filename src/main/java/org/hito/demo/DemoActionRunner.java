@@ -152,13 +152,13 @@ class DemoActionRunner {
             String task,
             String form,
             Map<String, ObjectNode> own,
-            Map<String, String> words) {
+            Map<String, String> placeholders) {
         LocalDate day = today();
         as(username, () -> {
             TaskForms.PreparedForm preparedForm = handle.form(task);
-            ObjectNode told = texts.answers(form, own, words, day);
+            ObjectNode storyAnswers = texts.answers(form, own, placeholders, day);
             ObjectNode data =
-                    (ObjectNode) withEvidence(merged(preparedForm, told), initiative, preparedForm.reference());
+                    (ObjectNode) withEvidence(merged(preparedForm, storyAnswers), initiative, preparedForm.reference());
             complete.execute(task, data);
             return null;
         });
@@ -168,10 +168,10 @@ class DemoActionRunner {
      * Merges the story's answers into the form's initial values. Fixed rows are answered in order; a list whose rows are
      * only suggestions is replaced.
      */
-    private ObjectNode merged(TaskForms.PreparedForm preparedForm, ObjectNode told) {
+    private ObjectNode merged(TaskForms.PreparedForm preparedForm, ObjectNode storyAnswers) {
         ObjectNode data = json.createObjectNode();
         preparedForm.schema().fields().forEach(field -> copyInitialValue(field, preparedForm.initial(), data));
-        told.properties().forEach(field -> {
+        storyAnswers.properties().forEach(field -> {
             JsonNode fixed = preparedForm.initial().get(field.getKey());
             boolean rows = field.getValue().isArray()
                     && fixed != null
@@ -186,11 +186,11 @@ class DemoActionRunner {
         return data;
     }
 
-    private static boolean proposed(FormSchema schema, Map.Entry<String, JsonNode> told) {
-        return schema.field(told.getKey())
+    private static boolean proposed(FormSchema schema, Map.Entry<String, JsonNode> storyAnswers) {
+        return schema.field(storyAnswers.getKey())
                         .filter(it -> it.rows() != null && it.rows().addRemove())
                         .isPresent()
-                && told.getValue().valueStream().noneMatch(it -> it.has(TO));
+                && storyAnswers.getValue().valueStream().noneMatch(it -> it.has(TO));
     }
 
     private static void copyInitialValue(FormField field, ObjectNode initial, ObjectNode data) {
@@ -202,14 +202,14 @@ class DemoActionRunner {
     }
 
     /** Gives each row the answer whose word it contains. The other rows get the generic answers in turn. */
-    private ArrayNode answerRows(ArrayNode rows, ArrayNode told) {
+    private ArrayNode answerRows(ArrayNode rows, ArrayNode storyAnswers) {
         ArrayNode answers = json.createArrayNode();
-        List<JsonNode> any = told.valueStream().filter(it -> !it.has(TO)).toList();
+        List<JsonNode> any = storyAnswers.valueStream().filter(it -> !it.has(TO)).toList();
         int next = 0;
         for (JsonNode row : rows) {
-            String asked = row.toString();
-            JsonNode own = told.valueStream()
-                    .filter(it -> it.has(TO) && asked.contains(it.get(TO).asString()))
+            String rowText = row.toString();
+            JsonNode own = storyAnswers.valueStream()
+                    .filter(it -> it.has(TO) && rowText.contains(it.get(TO).asString()))
                     .findFirst()
                     .orElse(null);
             ObjectNode answer = (ObjectNode) (own == null ? any.get(next++ % any.size()) : own).deepCopy();
@@ -227,7 +227,7 @@ class DemoActionRunner {
         if (node.isString() && node.asString().endsWith(".pdf")) {
             String name = node.asString();
             byte[] content =
-                    PlainPdf.titled(name.replace(".pdf", ""), "Documento inventado de la demostración de Hito");
+                    DemoPdf.titled(name.replace(".pdf", ""), "Documento inventado de la demostración de Hito");
             return json.getNodeFactory()
                     .stringNode(
                             upload.execute(initiative, name, content, form).id().toString());

@@ -55,13 +55,13 @@ class DemoBodies {
     }
 
     /** Creates the promoter council and later adds its members' substitutes. */
-    Storyline council(Council told) {
+    Storyline council(Council councilStory) {
         List<Action> all = new ArrayList<>();
-        all.add(new Action(ADMIN, told.founded(), () -> {
+        all.add(new Action(ADMIN, councilStory.founded(), () -> {
             setRegion();
-            add(BodyKind.PROMOTER_COUNCIL, told, null);
+            add(BodyKind.PROMOTER_COUNCIL, councilStory, null);
         }));
-        told.seats().forEach(it -> {
+        councilStory.seats().forEach(it -> {
             SubstituteStory substitute = it.substitute();
             if (substitute != null) {
                 all.add(new Action(ADMIN, substitute.since(), () -> addSubstitute(it.institution(), substitute)));
@@ -80,15 +80,15 @@ class DemoBodies {
         }
     }
 
-    void found(BodyKind kind, Council told, UUID initiative) {
-        acts.run(ADMIN, () -> add(kind, told, initiative));
+    void found(BodyKind kind, Council councilStory, UUID initiative) {
+        acts.run(ADMIN, () -> add(kind, councilStory, initiative));
     }
 
-    private void add(BodyKind kind, Council told, @Nullable UUID initiative) {
-        CouncilRule rule = told.rule() == null ? CouncilRule.SIMPLE : told.rule();
-        UUID body = addBody.addToDemonstration(kind, told.name(), rule.withWaitForAllPresent(true), initiative)
+    private void add(BodyKind kind, Council councilStory, @Nullable UUID initiative) {
+        CouncilRule rule = councilStory.rule() == null ? CouncilRule.SIMPLE : councilStory.rule();
+        UUID body = addBody.addToDemonstration(kind, councilStory.name(), rule.withWaitForAllPresent(true), initiative)
                 .id();
-        told.seats().forEach(it -> seat(body, it, told.founded()));
+        councilStory.seats().forEach(it -> seat(body, it, councilStory.founded()));
     }
 
     private void seat(UUID body, SeatStory seat, LocalDate since) {

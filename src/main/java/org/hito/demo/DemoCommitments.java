@@ -22,15 +22,15 @@ class DemoCommitments {
         this.commands = commands;
     }
 
-    /** @param told the outcome, as answers to the form */
-    void recordOutcome(UUID initiative, String by, ObjectNode told) {
+    /** @param storyAnswers the outcome, as answers to the form */
+    void recordOutcome(UUID initiative, String by, ObjectNode storyAnswers) {
         UUID commitment = commitments.of(initiative).stream()
                 .filter(it -> it.by().name().equals(by))
                 .map(CommitmentWithResult::id)
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException(by + " has committed to nothing"));
-        ObjectNode data = told.objectNode();
-        data.putArray("commitments").add(told);
+        ObjectNode data = storyAnswers.objectNode();
+        data.putArray("commitments").add(storyAnswers);
         commands.submit(CheckCommitments.class, commitment, data);
     }
 }

@@ -69,23 +69,23 @@ class DemoFirmEvents {
     }
 
     /** Records the attendance and the results of an event. */
-    private void at(UUID encounter, OperationStep it) {
+    private void at(UUID firmEventId, OperationStep it) {
         switch (it.what()) {
             case "door" ->
                 runner.run(
                         CheckInGuests.class,
-                        Target.of(encounter),
-                        new CheckInRequest(marks(encounter, it.data()), null));
+                        Target.of(firmEventId),
+                        new CheckInRequest(marks(firmEventId, it.data()), null));
             case "agreed" ->
                 commands.submit(
                         AgreeContact.class,
-                        encounter,
-                        withFirm(commands.form(AgreeContact.class, encounter), "firm", it));
+                        firmEventId,
+                        withFirm(commands.form(AgreeContact.class, firmEventId), "firm", it));
             default ->
                 commands.submit(
                         RecordDeal.class,
-                        encounter,
-                        withFirm(commands.form(RecordDeal.class, encounter), "seller", it)
+                        firmEventId,
+                        withFirm(commands.form(RecordDeal.class, firmEventId), "seller", it)
                                 .put("day", it.day().toString()));
         }
     }
@@ -113,8 +113,8 @@ class DemoFirmEvents {
     }
 
     /** Returns the check-ins of those who attended, some without an invitation. */
-    private List<CheckInMark> marks(UUID encounter, ObjectNode data) {
-        PreparedForm preparedForm = commands.form(RecordDeal.class, encounter);
+    private List<CheckInMark> marks(UUID firmEventId, ObjectNode data) {
+        PreparedForm preparedForm = commands.form(RecordDeal.class, firmEventId);
         List<CheckInMark> marks = new ArrayList<>();
         data.path("came")
                 .forEach(it ->
@@ -124,14 +124,14 @@ class DemoFirmEvents {
     }
 
     /** Completes a task with the form's initial values, overridden by the story's answers. */
-    private void task(UUID initiative, String definition, String subject, ObjectNode told) {
+    private void task(UUID initiative, String definition, String subject, ObjectNode storyAnswers) {
         TaskView task = PageOf.all(after -> tasks.page(initiative, MyTasks.Scope.BOTH, after, PageLimit.MAX))
                 .filter(it -> it.definition().equals(definition)
                         && String.valueOf(it.subject()).startsWith(subject))
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("No task " + definition + " is about " + subject));
         ObjectNode data = handle.form(task.id()).initial().deepCopy();
-        data.setAll(told);
+        data.setAll(storyAnswers);
         complete.execute(task.id(), data);
     }
 }

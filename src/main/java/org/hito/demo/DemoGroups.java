@@ -49,11 +49,11 @@ class DemoGroups {
                         .toList());
     }
 
-    private ObjectNode answers(WorkingGroupStory told) {
-        ObjectNode data = json.createObjectNode().put("theme", told.theme()).put("purpose", told.purpose());
+    private ObjectNode answers(WorkingGroupStory groupStory) {
+        ObjectNode data = json.createObjectNode().put("theme", groupStory.theme()).put("purpose", groupStory.purpose());
         data.set(
                 "members",
-                json.valueToTree(told.members().stream().map(acts::id).toList()));
+                json.valueToTree(groupStory.members().stream().map(acts::id).toList()));
         return data;
     }
 

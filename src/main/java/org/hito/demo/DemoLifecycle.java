@@ -64,7 +64,7 @@ class DemoLifecycle {
     private final TaskOperations tasks;
     private final DemoVotes votes;
     private final DemoBodies bodies;
-    private final DemoOrganisations actors;
+    private final DemoOrganisations demoOrganisations;
     private final Consultations consultations;
     private final Commands runner;
     private final HoldInitiative hold;
@@ -80,7 +80,7 @@ class DemoLifecycle {
             TaskOperations tasks,
             DemoVotes votes,
             DemoBodies bodies,
-            DemoOrganisations actors,
+            DemoOrganisations demoOrganisations,
             Consultations consultations,
             Commands runner,
             HoldInitiative hold,
@@ -94,7 +94,7 @@ class DemoLifecycle {
         this.tasks = tasks;
         this.votes = votes;
         this.bodies = bodies;
-        this.actors = actors;
+        this.demoOrganisations = demoOrganisations;
         this.consultations = consultations;
         this.runner = runner;
         this.hold = hold;
@@ -226,7 +226,7 @@ class DemoLifecycle {
         Map<String, ObjectNode> own = step.data() == null ? Map.of() : step.data();
         acts.complete(worker(next.get(), initiative), initiative, task.id(), task.form(), own, initiativeStory.words());
         if (task.kebab().equals("identify-actors")) {
-            actors.complete(PROFESSIONAL);
+            demoOrganisations.complete(PROFESSIONAL);
         }
         return step.until() == null
                 ? next(initiative, initiativeStory).isEmpty()

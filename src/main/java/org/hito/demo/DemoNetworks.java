@@ -64,9 +64,9 @@ class DemoNetworks {
                         network,
                         resolveLabels(commands.form(LeaveNetwork.class, network), data, FIRM));
             default -> {
-                ObjectNode told = resolveLabels(commands.form(RecordNetworkEvent.class, network), data, FIRMS);
+                ObjectNode storyAnswers = resolveLabels(commands.form(RecordNetworkEvent.class, network), data, FIRMS);
                 commands.submit(RecordNetworkEvent.class, network, (ObjectNode) acts.withEvidence(
-                        told,
+                        storyAnswers,
                         initiative,
                         commands.form(RecordNetworkEvent.class, network).reference()));
             }

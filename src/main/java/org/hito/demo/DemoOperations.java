@@ -54,10 +54,10 @@ class DemoOperations {
     private final PeopleRegister people;
     private final DemoFirmEvents firmEvents;
     private final DemoNetworks networks;
-    private final DemoAnchors anchors;
+    private final DemoAnchorFirms anchors;
     private final DemoCommitments commitments;
     private final DemoInitiatives initiatives;
-    private final RejectionLog refusals;
+    private final RejectionLog rejectionLog;
     private final TransactionTemplate attempt;
     private final Services services;
     private final Map<String, String> registered = new HashMap<>();
@@ -72,10 +72,10 @@ class DemoOperations {
             PeopleRegister people,
             DemoFirmEvents firmEvents,
             DemoNetworks networks,
-            DemoAnchors anchors,
+            DemoAnchorFirms anchors,
             DemoCommitments commitments,
             DemoInitiatives initiatives,
-            RejectionLog refusals,
+            RejectionLog rejectionLog,
             Services services,
             PlatformTransactionManager transactions,
             FormCommands commands) {
@@ -90,7 +90,7 @@ class DemoOperations {
         this.anchors = anchors;
         this.commitments = commitments;
         this.initiatives = initiatives;
-        this.refusals = refusals;
+        this.rejectionLog = rejectionLog;
         this.services = services;
         this.attempt = new TransactionTemplate(transactions);
         this.attempt.setPropagationBehavior(TransactionDefinition.PROPAGATION_NESTED);
@@ -146,9 +146,9 @@ class DemoOperations {
         try {
             attempt.executeWithoutResult(
                     status -> commands.submit(DeliverService.class, initiative, delivery(initiative, it)));
-        } catch (ServiceAlreadyGiven refusal) {
-            refusals.logRejection(
-                    refusal.type(), "POST", "/api/service-deliveries", refusal.detail(), List.of(), ORIGIN);
+        } catch (ServiceAlreadyGiven rejection) {
+            rejectionLog.logRejection(
+                    rejection.type(), "POST", "/api/service-deliveries", rejection.detail(), List.of(), ORIGIN);
             return;
         }
         throw new IllegalStateException("Nothing refused the delivery of " + it.of());

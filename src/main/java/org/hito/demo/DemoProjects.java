@@ -122,8 +122,8 @@ class DemoProjects {
             TaskRow task = open.get();
             boolean gate = GATES.contains(task.kebab());
             work(projectStory, task, project, gate ? projectStory.gates().get(decided) : null);
-            boolean asked = open(initiative, project).anyMatch(it -> ASKED.contains(it.kebab()));
-            return in(asked ? DAYS_TO_ANSWER : projectStory.every(), gate ? nextStep.step() + 1 : nextStep.step());
+            boolean awaitsAnswer = open(initiative, project).anyMatch(it -> ASKED.contains(it.kebab()));
+            return in(awaitsAnswer ? DAYS_TO_ANSWER : projectStory.every(), gate ? nextStep.step() + 1 : nextStep.step());
         }
 
         private NextStep in(int days, int step) {
@@ -132,12 +132,12 @@ class DemoProjects {
     }
 
     private void propose(ProjectStory projectStory, UUID initiative) {
-        ObjectNode told =
+        ObjectNode storyAnswers =
                 texts.answers(PROPOSE, Map.of(PROPOSE, projectStory.proposal()), projectStory.words(), acts.today());
-        if (told.has(GROUP)) {
-            told.put(GROUP, groups.id(initiative, told.path(GROUP).asString()).toString());
+        if (storyAnswers.has(GROUP)) {
+            storyAnswers.put(GROUP, groups.id(initiative, storyAnswers.path(GROUP).asString()).toString());
         }
-        acts.run(projectStory.by(), () -> commands.submit(ProposeProjectStart.class, initiative, told));
+        acts.run(projectStory.by(), () -> commands.submit(ProposeProjectStart.class, initiative, storyAnswers));
     }
 
     /** @param gateChoice the gate decision, or null if the task is not a gate review */

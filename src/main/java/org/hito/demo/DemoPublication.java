@@ -38,13 +38,13 @@ class DemoPublication {
         this.runner = runner;
     }
 
-    Storyline of(PublicationStory told) {
+    Storyline of(PublicationStory publicationStory) {
         List<Action> all = new ArrayList<>();
-        told.before()
+        publicationStory.before()
                 .forEach(
-                        it -> all.add(new Action(it.by(), it.day(), () -> recordCommunication(told.initiative(), it))));
-        all.add(new Action(told.by(), told.day(), () -> submit(told)));
-        all.add(new Action(told.approvedBy(), told.day().plusDays(1), () -> approve(told)));
+                        it -> all.add(new Action(it.by(), it.day(), () -> recordCommunication(publicationStory.initiative(), it))));
+        all.add(new Action(publicationStory.by(), publicationStory.day(), () -> submit(publicationStory)));
+        all.add(new Action(publicationStory.approvedBy(), publicationStory.day().plusDays(1), () -> approve(publicationStory)));
         return new DatedActions(acts, all);
     }
 
@@ -55,20 +55,20 @@ class DemoPublication {
                 it.data().deepCopy().put("day", it.day().toString()));
     }
 
-    private void submit(PublicationStory told) {
-        UUID initiative = initiatives.named(told.initiative());
-        ObjectNode data = told.data().deepCopy();
+    private void submit(PublicationStory publicationStory) {
+        UUID initiative = initiatives.named(publicationStory.initiative());
+        ObjectNode data = publicationStory.data().deepCopy();
         data.set(FIGURES, commands.form(PreparePage.class, initiative).initial().get(FIGURES));
         PageVersion made = commands.submit(PreparePage.class, initiative, data);
         runner.run(SubmitPage.class, Target.of(initiative).with("number", made.number()));
     }
 
-    private void approve(PublicationStory told) {
-        UUID initiative = initiatives.named(told.initiative());
-        acts.open(told.approvedBy(), initiative).stream()
+    private void approve(PublicationStory publicationStory) {
+        UUID initiative = initiatives.named(publicationStory.initiative());
+        acts.open(publicationStory.approvedBy(), initiative).stream()
                 .filter(it -> it.definition().equals(APPROVE))
                 .findFirst()
                 .ifPresent(it ->
-                        acts.complete(told.approvedBy(), initiative, it.id(), it.definition(), Map.of(), Map.of()));
+                        acts.complete(publicationStory.approvedBy(), initiative, it.id(), it.definition(), Map.of(), Map.of()));
     }
 }

@@ -31,7 +31,7 @@ import tools.jackson.databind.node.ObjectNode;
 class DemoResults {
 
     private final DemoActionRunner acts;
-    private final DemoOrganisations actors;
+    private final DemoOrganisations demoOrganisations;
     private final DemoInitiatives initiatives;
     private final Indicators indicators;
     private final FormCommands commands;
@@ -40,14 +40,14 @@ class DemoResults {
 
     DemoResults(
             DemoActionRunner acts,
-            DemoOrganisations actors,
+            DemoOrganisations demoOrganisations,
             DemoInitiatives initiatives,
             Indicators indicators,
             FormCommands commands,
             Commands runner,
             DemoVotes votes) {
         this.acts = acts;
-        this.actors = actors;
+        this.demoOrganisations = demoOrganisations;
         this.initiatives = initiatives;
         this.indicators = indicators;
         this.commands = commands;
@@ -69,7 +69,7 @@ class DemoResults {
 
     private void act(ResultStep it, UUID initiative) {
         switch (it.what()) {
-            case "register" -> actors.importFile();
+            case "register" -> demoOrganisations.importFile();
             case "firms" ->
                 runner.run(
                         RecordLines.class, Target.of(initiative), new RecordLines.RecordLinesRequest(text(it), null));

@@ -80,20 +80,20 @@ class DemoScheduler {
     }
 
     private PriorityQueue<QueuedStep> waiting(Map<String, Storyline> ways) {
-        Map<String, @Nullable NextStep> standing = parts.positions();
-        if (standing.isEmpty()) {
+        Map<String, @Nullable NextStep> positions = parts.positions();
+        if (positions.isEmpty()) {
             Set<String> early = parts.legacyParts();
             ways.forEach((name, way) -> {
                 if (!early.contains(name.split(":")[0])) {
-                    standing.put(name, way.first());
+                    positions.put(name, way.first());
                 }
             });
-            transaction.executeWithoutResult(status -> parts.save(standing, Instant.EPOCH));
+            transaction.executeWithoutResult(status -> parts.save(positions, Instant.EPOCH));
         }
         PriorityQueue<QueuedStep> waiting = new PriorityQueue<>(
                 Comparator.comparing((QueuedStep it) -> it.due().at()).thenComparing(QueuedStep::order));
         ways.forEach((name, way) -> {
-            NextStep due = standing.get(name);
+            NextStep due = positions.get(name);
             if (due != null) {
                 waiting.add(new QueuedStep(waiting.size(), name, way, due));
             }

@@ -29,7 +29,7 @@ class DemoSeeding implements ApplicationRunner {
     private final DemoLifecycle life;
     private final DemoResults results;
     private final DemoSession session;
-    private final DemoAdvice advice;
+    private final DemoAdvisorySession advice;
     private final DemoOperations stock;
     private final DemoGroups groups;
     private final DemoProjects projects;
@@ -48,7 +48,7 @@ class DemoSeeding implements ApplicationRunner {
             DemoLifecycle life,
             DemoResults results,
             DemoSession session,
-            DemoAdvice advice,
+            DemoAdvisorySession advice,
             DemoOperations stock,
             DemoGroups groups,
             DemoProjects projects,

@@ -61,7 +61,7 @@ class DemoSession {
     private final Bodies councils;
     private final AgendaVoteTransfers items;
     private final DemoInitiatives initiatives;
-    private final NoticePeriod notice;
+    private final NoticePeriod noticePeriod;
     private final ConveneSession convene;
     private final SessionList sessions;
     private final TakeAttendance attendance;
@@ -78,7 +78,7 @@ class DemoSession {
             Bodies councils,
             AgendaVoteTransfers items,
             DemoInitiatives initiatives,
-            NoticePeriod notice,
+            NoticePeriod noticePeriod,
             ConveneSession convene,
             SessionList sessions,
             TakeAttendance attendance,
@@ -93,7 +93,7 @@ class DemoSession {
         this.councils = councils;
         this.items = items;
         this.initiatives = initiatives;
-        this.notice = notice;
+        this.noticePeriod = noticePeriod;
         this.convene = convene;
         this.sessions = sessions;
         this.attendance = attendance;
@@ -110,11 +110,11 @@ class DemoSession {
     private class SessionStoryline implements Storyline {
 
         private final DemoStory demoStory;
-        private final SessionStory told;
+        private final SessionStory sessionStory;
 
         SessionStoryline(DemoStory demoStory) {
             this.demoStory = demoStory;
-            this.told = demoStory.session();
+            this.sessionStory = demoStory.session();
         }
 
         @Override
@@ -124,20 +124,20 @@ class DemoSession {
 
         @Override
         public NextStep first() {
-            return new NextStep(acts.timeOn(told.convened(), SECRETARY), 0, 0);
+            return new NextStep(acts.timeOn(sessionStory.convened(), SECRETARY), 0, 0);
         }
 
         @Override
         public @Nullable NextStep advance(NextStep nextStep) {
             return switch (nextStep.step()) {
-                case 0 -> new NextStep(acts.as(SECRETARY, () -> convene(told, agenda(demoStory))), 1, 0);
-                case 1 -> new NextStep(hold(told).plus(Duration.ofDays(1)), 2, 0);
+                case 0 -> new NextStep(acts.as(SECRETARY, () -> convene(sessionStory, agenda(demoStory))), 1, 0);
+                case 1 -> new NextStep(hold(sessionStory).plus(Duration.ofDays(1)), 2, 0);
                 case 2 -> {
-                    minutes.approve(bodies.council(), "chair", told.statement());
+                    minutes.approve(bodies.council(), "chair", sessionStory.statement());
                     yield new NextStep(acts.last().plus(UNTIL_SIGNED), MINUTES_CLOSED, 0);
                 }
                 default -> {
-                    minutes.close(bodies.council(), told.statement());
+                    minutes.close(bodies.council(), sessionStory.statement());
                     yield null;
                 }
             };
@@ -163,7 +163,7 @@ class DemoSession {
     }
 
     /** @return the session's end time */
-    private Instant hold(SessionStory told) {
+    private Instant hold(SessionStory sessionStory) {
         Session session =
                 acts.as(SECRETARY, () -> sessions.page(new SessionList.Filter(bodies.council(), null), null, 1)
                         .items()
@@ -171,7 +171,7 @@ class DemoSession {
         List<SessionSeat> seats = attendance.seats(session);
         Instant now = session.planned();
         for (AgendaPoint point : session.agenda()) {
-            handleAgendaItem(session, point, told.points().get(point.number() - 1), seats, now);
+            handleAgendaItem(session, point, sessionStory.points().get(point.number() - 1), seats, now);
             now = now.plus(A_POINT);
         }
         acts.run(
@@ -180,17 +180,17 @@ class DemoSession {
     }
 
     /** @return the session's planned start time */
-    private Instant convene(SessionStory told, List<Item> agenda) {
+    private Instant convene(SessionStory sessionStory, List<Item> agenda) {
         UUID council = bodies.council();
-        Instant planned = calendar.at(notice.firstDay(councils.get(council).rule()), BEGIN);
+        Instant planned = calendar.at(noticePeriod.firstDay(councils.get(council).rule()), BEGIN);
         convene.execute(new ConveneSession.Plan(
                 council,
                 acts.id(SECRETARY),
                 planned,
                 180,
                 SessionMode.MIXED,
-                told.place(),
-                told.notice(),
+                sessionStory.place(),
+                sessionStory.notice(),
                 agenda.stream().map(Item::id).toList(),
                 List.of()));
         return planned;

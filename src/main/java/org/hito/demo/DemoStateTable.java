@@ -49,15 +49,15 @@ class DemoStateTable {
 
     /** Returns the position of each storyline by name, null for a finished one. Empty before the story starts. */
     Map<String, @Nullable NextStep> positions() {
-        Map<String, @Nullable NextStep> standing = new HashMap<>();
+        Map<String, @Nullable NextStep> positions = new HashMap<>();
         jdbc.sql("SELECT name, due, step, done FROM demo_part WHERE step IS NOT NULL")
                 .query(row -> {
                     Timestamp due = row.getTimestamp("due");
-                    standing.put(
+                    positions.put(
                             row.getString("name"),
                             due == null ? null : new NextStep(due.toInstant(), row.getInt("step"), row.getInt("done")));
                 });
-        return standing;
+        return positions;
     }
 
     /** Returns the time of the story's last action. */

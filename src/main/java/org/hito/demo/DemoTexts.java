@@ -69,18 +69,18 @@ class DemoTexts {
     }
 
     /** Returns the answers to a form on a given day: the defaults, overridden by this initiative's own. */
-    ObjectNode answers(String form, Map<String, ObjectNode> own, Map<String, String> words, LocalDate today) {
+    ObjectNode answers(String form, Map<String, ObjectNode> own, Map<String, String> placeholders, LocalDate today) {
         ObjectNode all =
                 answers.path(form).isObject() ? (ObjectNode) answers.get(form).deepCopy() : json.createObjectNode();
         if (own.containsKey(form)) {
             all.setAll(own.get(form));
         }
-        return (ObjectNode) resolvePlaceholders(all, words, today);
+        return (ObjectNode) resolvePlaceholders(all, placeholders, today);
     }
 
-    JsonNode resolvePlaceholders(JsonNode node, Map<String, String> words, LocalDate today) {
+    JsonNode resolvePlaceholders(JsonNode node, Map<String, String> placeholders, LocalDate today) {
         return mapped(node, text -> {
-            String value = resolvePlaceholders(text, words, today);
+            String value = resolvePlaceholders(text, placeholders, today);
             boolean number =
                     WORD.matcher(text).matches() && DIGITS.matcher(value).matches();
             return number ? json.readTree(value) : StringNode.valueOf(value);
@@ -113,7 +113,7 @@ class DemoTexts {
         return signed == null ? 0 : Integer.parseInt(signed);
     }
 
-    private static String resolvePlaceholders(String text, Map<String, String> words, LocalDate today) {
+    private static String resolvePlaceholders(String text, Map<String, String> placeholders, LocalDate today) {
         Matcher matcher = WORD.matcher(text);
         return matcher.replaceAll(found -> {
             String word = found.group(1);
@@ -123,7 +123,7 @@ class DemoTexts {
             if (word.equals("year")) {
                 return String.valueOf(today.getYear() + offset(found.group(2)));
             }
-            String value = words.get(word);
+            String value = placeholders.get(word);
             if (value == null) {
                 throw new IllegalStateException("The demonstration has no word for " + found.group());
             }

@@ -40,9 +40,9 @@ class DemoVotes {
     }
 
     /** Casts a ballot. Returns false if an earlier ballot already settled and closed the round. */
-    boolean cast(UUID initiative, @Nullable UUID project, StoryBallot told) {
+    boolean cast(UUID initiative, @Nullable UUID project, StoryBallot storyBallot) {
         Optional<Round> round = open(initiative, project);
-        round.ifPresent(it -> acts.run(told.by(), () -> ballots.execute(it.id(), told.ballotContent())));
+        round.ifPresent(it -> acts.run(storyBallot.by(), () -> ballots.execute(it.id(), storyBallot.ballotContent())));
         return round.isPresent();
     }
 }

@@ -15,7 +15,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 @Component
 @Profile("demo")
-class DemoAnchors {
+class DemoAnchorFirms {
 
     private static final String ANCHOR = "anchor";
     private static final String PULLS = "pulls";
@@ -23,7 +23,7 @@ class DemoAnchors {
 
     private final FormCommands commands;
 
-    DemoAnchors(FormCommands commands) {
+    DemoAnchorFirms(FormCommands commands) {
         this.commands = commands;
     }
 

@@ -3,9 +3,9 @@ package org.hito.demo;
 import java.nio.charset.StandardCharsets;
 
 /** Generates a one-page PDF with only a title, as a placeholder for the demo's evidence files. */
-final class PlainPdf {
+final class DemoPdf {
 
-    private PlainPdf() {}
+    private DemoPdf() {}
 
     static byte[] titled(String title, String line) {
         String content =

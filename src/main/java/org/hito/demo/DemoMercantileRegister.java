@@ -28,7 +28,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
  */
 @Component
 @Profile("demo")
-class DemoBusinessBase implements DemoFeature {
+class DemoMercantileRegister implements DemoFeature {
 
     private static final String INITIATIVE = "Energía Eléctrica";
     private static final String BY = "professional";
@@ -43,7 +43,7 @@ class DemoBusinessBase implements DemoFeature {
     private final LoadExtract load;
     private final ChangeOrganisation change;
 
-    DemoBusinessBase(
+    DemoMercantileRegister(
             DemoInitiatives initiatives,
             InitiativeAccess access,
             Participation participation,

@@ -34,7 +34,7 @@ import org.springframework.stereotype.Component;
 /** Creates demo data for an advisory council: holds a session, has its minutes signed, and convenes the next session. */
 @Component
 @Profile("demo")
-class DemoAdvice {
+class DemoAdvisorySession {
 
     private static final String DIRECTOR = "director";
     private static final String SECRETARY = "secretary";
@@ -55,7 +55,7 @@ class DemoAdvice {
     private final ConveneSession convene;
     private final CommunityCalendar calendar;
 
-    DemoAdvice(
+    DemoAdvisorySession(
             DemoActionRunner acts,
             DemoMinutes minutes,
             Bodies bodies,

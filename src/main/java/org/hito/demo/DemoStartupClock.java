@@ -15,13 +15,13 @@ import org.springframework.stereotype.Component;
  */
 @Component
 @Profile("demo")
-class DemoFirstDay implements SmartLifecycle {
+class DemoStartupClock implements SmartLifecycle {
 
     private final MovableClock clock;
     private final JdbcClient jdbc;
     private boolean running;
 
-    DemoFirstDay(MovableClock clock, JdbcClient jdbc) {
+    DemoStartupClock(MovableClock clock, JdbcClient jdbc) {
         this.clock = clock;
         this.jdbc = jdbc;
     }
