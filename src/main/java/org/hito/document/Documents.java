@@ -44,14 +44,14 @@ public class Documents {
 
     /** Documents of the initiative with these ids; anything else is left out. */
     public List<DocumentView> views(UUID initiative, Collection<String> ids) {
-        List<UUID> asked = new ArrayList<>();
-        ids.forEach(id -> Ids.find(id).ifPresent(asked::add));
-        if (asked.isEmpty()) {
+        List<UUID> requestedIds = new ArrayList<>();
+        ids.forEach(id -> Ids.find(id).ifPresent(requestedIds::add));
+        if (requestedIds.isEmpty()) {
             return List.of();
         }
         return jdbc
                 .sql(SELECT + "WHERE initiative = ? AND id = ANY (?)")
-                .params(initiative, asked.toArray(UUID[]::new))
+                .params(initiative, requestedIds.toArray(UUID[]::new))
                 .query(VIEW)
                 .list()
                 .stream()

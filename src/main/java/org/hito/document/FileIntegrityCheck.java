@@ -47,20 +47,20 @@ public class FileIntegrityCheck {
     }
 
     private Set<String> changedNow(UUID initiative, Collection<String> ids) {
-        List<UUID> asked = ids.stream().flatMap(it -> Ids.find(it).stream()).toList();
-        if (asked.isEmpty()) {
+        List<UUID> requestedIds = ids.stream().flatMap(it -> Ids.find(it).stream()).toList();
+        if (requestedIds.isEmpty()) {
             return Set.of();
         }
         // hashed in the database, because the content is large
         Map<String, String> found = jdbc
                 .sql("SELECT id, encode(sha256(content), 'hex') FROM document WHERE initiative = ? AND id = ANY (?)")
-                .params(initiative, asked.toArray(UUID[]::new))
+                .params(initiative, requestedIds.toArray(UUID[]::new))
                 .query((row, n) -> Map.entry(row.getString(1), row.getString(2)))
                 .list()
                 .stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
         Map<String, String> sealed =
-                recordedHashes(initiative, asked.stream().map(UUID::toString).collect(Collectors.toSet()));
+                recordedHashes(initiative, requestedIds.stream().map(UUID::toString).collect(Collectors.toSet()));
         return ids.stream()
                 .filter(it -> !Objects.equals(found.get(it), sealed.get(it)))
                 .collect(Collectors.toSet());

@@ -18,7 +18,7 @@ import org.hito.council.item.FrozenDocuments;
 import org.hito.council.item.Item;
 import org.hito.council.round.FinalDecisions;
 import org.hito.document.DocumentView;
-import org.hito.document.FrozenFiles;
+import org.hito.document.FrozenFileReferences;
 import org.hito.form.FormValue;
 import org.hito.platform.Ids;
 import org.hito.platform.Rows;
@@ -33,7 +33,7 @@ import tools.jackson.databind.json.JsonMapper;
  * to the files that auditors verify offline.
  */
 @Component
-class RequestDocuments implements FrozenDocuments, FrozenDocumentRenderer, FrozenFiles, FinalDecisions {
+class RequestDocuments implements FrozenDocuments, FrozenDocumentRenderer, FrozenFileReferences, FinalDecisions {
 
     private static final Rows<RequestDocument> ROW = Rows.of(RequestDocument.class);
     private static final Pattern PATH = Pattern.compile("/requests/([0-9a-f-]{36})/papers/([0-9]{1,9})");

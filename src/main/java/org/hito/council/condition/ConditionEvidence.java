@@ -4,13 +4,13 @@ import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.UUID;
 import org.hito.document.DocumentView;
-import org.hito.document.FrozenFiles;
+import org.hito.document.FrozenFileReferences;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /** The files submitted to a body as evidence that a condition is met. Its members can read them like a matter's documents. */
 @Component
-public class ConditionEvidence implements FrozenFiles {
+public class ConditionEvidence implements FrozenFileReferences {
 
     private final JdbcClient jdbc;
 

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.document.DocumentView;
-import org.hito.document.FrozenFiles;
+import org.hito.document.FrozenFileReferences;
 import org.hito.initiative.Phase;
 import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
@@ -17,7 +17,7 @@ import org.springframework.stereotype.Component;
 
 /** Stores submitted dossiers; the table rejects any change. */
 @Component
-public class FrozenDossiers implements FrozenFiles {
+public class FrozenDossiers implements FrozenFileReferences {
 
     private static final Rows<FrozenDossier> ROW = Rows.of(FrozenDossier.class);
     private static final Rows<Submission> SUBMISSION = Rows.of(Submission.class);

@@ -3,13 +3,13 @@ package org.hito.creation.importing;
 import java.sql.Timestamp;
 import java.time.Instant;
 import org.hito.document.DocumentView;
-import org.hito.document.FrozenFiles;
+import org.hito.document.FrozenFileReferences;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /** The minutes of decisions that were taken before Hito. They are frozen once the council is asked to confirm them. */
 @Component
-class EarlierDecisionFiles implements FrozenFiles {
+class EarlierDecisionFiles implements FrozenFileReferences {
 
     private final JdbcClient jdbc;
 

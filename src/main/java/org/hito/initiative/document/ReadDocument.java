@@ -12,7 +12,7 @@ import org.hito.document.Documents;
 import org.hito.document.FileChangedException;
 import org.hito.document.FileDownload;
 import org.hito.document.FileIntegrityCheck;
-import org.hito.document.FrozenFiles;
+import org.hito.document.FrozenFileReferences;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.initiative.Initiative;
@@ -40,7 +40,7 @@ public class ReadDocument {
     private final FileIntegrityCheck sealed;
     private final JdbcClient jdbc;
     private final TeamAccess team;
-    private final ObjectProvider<FrozenFiles> frozen;
+    private final ObjectProvider<FrozenFileReferences> frozen;
     private final People people;
     private final Clock clock;
 
@@ -52,7 +52,7 @@ public class ReadDocument {
             FileIntegrityCheck sealed,
             JdbcClient jdbc,
             TeamAccess team,
-            ObjectProvider<FrozenFiles> frozen,
+            ObjectProvider<FrozenFileReferences> frozen,
             People people,
             Clock clock) {
         this.documents = documents;

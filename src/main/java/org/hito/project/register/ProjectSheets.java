@@ -14,7 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.hito.council.item.FrozenDocuments;
 import org.hito.document.DocumentView;
-import org.hito.document.FrozenFiles;
+import org.hito.document.FrozenFileReferences;
 import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -25,7 +25,7 @@ import org.springframework.stereotype.Component;
  * append-only.
  */
 @Component
-public class ProjectSheets implements FrozenDocuments, FrozenFiles {
+public class ProjectSheets implements FrozenDocuments, FrozenFileReferences {
 
     private static final Rows<ProjectSheet> ROW = Rows.of(ProjectSheet.class);
 
