@@ -14,7 +14,7 @@ import org.hito.finance.contribution.RecordContribution;
 import org.hito.finance.contribution.RecordReceipt;
 import org.hito.finance.contribution.SpendContribution;
 import org.hito.finance.receivable.Charge;
-import org.hito.finance.receivable.ChargeList;
+import org.hito.finance.receivable.ChargeReader;
 import org.hito.finance.receivable.RecordPayment;
 import org.hito.firms.deal.RecordDirectDeal;
 import org.hito.firms.service.DeliverService;
@@ -47,7 +47,7 @@ class DemoOperations {
     private static final String ORIGIN = "192.0.2.10";
 
     private final DemoActionRunner acts;
-    private final ChargeList charges;
+    private final ChargeReader charges;
     private final Contributions contributions;
     private final Organisations organisations;
     private final DemoNeeds needs;
@@ -65,7 +65,7 @@ class DemoOperations {
 
     DemoOperations(
             DemoActionRunner acts,
-            ChargeList charges,
+            ChargeReader charges,
             Contributions contributions,
             Organisations organisations,
             DemoNeeds needs,
@@ -173,7 +173,7 @@ class DemoOperations {
     private UUID openCharge(UUID initiative, OperationStep it) {
         UUID firm = UUID.fromString(firm(String.valueOf(it.firm())));
         return charges
-                .page(new ChargeList.Filter(initiative, firm, ChargeList.OPEN), null, PageLimit.MAX)
+                .page(new ChargeReader.Filter(initiative, firm, ChargeReader.OPEN), null, PageLimit.MAX)
                 .items()
                 .stream()
                 .filter(found -> found.serviceName().equals(it.of()))

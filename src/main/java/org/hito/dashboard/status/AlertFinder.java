@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.hito.council.round.StalledVotes.StalledVote;
 import org.hito.dashboard.status.StatusFacts.Vote;
 import org.hito.finance.contribution.Contribution;
-import org.hito.finance.totals.Coverage;
+import org.hito.finance.totals.FundingCoverage;
 import org.hito.finance.totals.CurrencyTotals;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeStatus;
@@ -169,16 +169,16 @@ final class AlertFinder {
     }
 
     private void checkGap(CurrencyTotals totals) {
-        Coverage coverage = totals.coverage();
-        if (coverage != null && coverage.missing().signum() > 0) {
-            int percent = 100 - coverage.promisedPercent();
+        FundingCoverage fundingCoverage = totals.coverage();
+        if (fundingCoverage != null && fundingCoverage.missing().signum() > 0) {
+            int percent = 100 - fundingCoverage.promisedPercent();
             add(
                     Signal.FUNDING_GAP,
                     percent,
                     AlertVisibility.INITIATIVE,
                     home + "/funding",
-                    coverage.missing(),
-                    coverage.currency(),
+                    fundingCoverage.missing(),
+                    fundingCoverage.currency(),
                     percent);
         }
     }

@@ -112,25 +112,25 @@ public class AccountingImporter implements Importer {
     }
 
     /** Rejects a file without the required columns, without rows or with too many. */
-    static AccountingFile read(Upload upload, MessageSource texts) {
+    static AccountingFileReader read(Upload upload, MessageSource texts) {
         upload.mapping().requireValid(texts);
-        return new AccountingFile(
+        return new AccountingFileReader(
                 upload.mapping().sheet(), (AccountingSchema) upload.mapping().schema(), texts);
     }
 
-    Sources sources(UUID initiative) {
+    FundingSourceMatcher sources(UUID initiative) {
         Map<UUID, String> references = projects.owner().references(initiative);
-        Map<UUID, Sources.Project> known = new HashMap<>();
+        Map<UUID, FundingSourceMatcher.Project> known = new HashMap<>();
         projects.of(initiative)
-                .forEach((id, name) -> known.put(id, new Sources.Project(id, name, references.getOrDefault(id, name))));
+                .forEach((id, name) -> known.put(id, new FundingSourceMatcher.Project(id, name, references.getOrDefault(id, name))));
         List<Contribution> pledges = contributions.of(initiative);
         Map<UUID, @Nullable TaxId> taxIds = new HashMap<>();
         organisations
                 .known(pledges.stream().map(Contribution::organisation).collect(Collectors.toSet()))
                 .forEach(it -> taxIds.put(it.id(), it.taxId()));
-        return new Sources(
+        return new FundingSourceMatcher(
                 pledges.stream()
-                        .map(it -> new Sources.Pledge(
+                        .map(it -> new FundingSourceMatcher.Pledge(
                                 it.id(),
                                 it.contributor(),
                                 taxIds.get(it.organisation()),

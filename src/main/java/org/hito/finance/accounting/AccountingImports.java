@@ -90,7 +90,7 @@ public class AccountingImports {
 
     private AccountingReport run(Upload upload, ImportProgress.Task task, boolean confirmed) {
         UUID initiative = Objects.requireNonNull(upload.scope());
-        AccountingFile file = AccountingImporter.read(upload, texts);
+        AccountingFileReader file = AccountingImporter.read(upload, texts);
         task.expect(file.rows().size());
         LedgerWriter.Written written = writer.write(initiative, file, () -> task.advance(1));
         UUID batch = null;

@@ -38,13 +38,13 @@ final class AccountingSchema implements ImportSchema {
             Set.of(AccountingField.INCOME, AccountingField.EXPENSE),
             Set.of(AccountingField.DEBIT, AccountingField.CREDIT));
 
-    private final Sources sources;
+    private final FundingSourceMatcher fundingSourceMatcher;
     private final ImportTarget target;
     private final Vocabulary<EntrySide> sides;
     private final Vocabulary<ExpenseCategory> categories;
 
-    AccountingSchema(MessageSource texts, Sources sources) {
-        this.sources = sources;
+    AccountingSchema(MessageSource texts, FundingSourceMatcher fundingSourceMatcher) {
+        this.fundingSourceMatcher = fundingSourceMatcher;
         this.target = new ImportTarget(
                 "movements",
                 Message.of("ledger.title"),
@@ -54,8 +54,8 @@ final class AccountingSchema implements ImportSchema {
         this.categories = Vocabulary.of(texts, ExpenseCategory.class);
     }
 
-    Sources sources() {
-        return sources;
+    FundingSourceMatcher sources() {
+        return fundingSourceMatcher;
     }
 
     @Nullable
@@ -90,9 +90,9 @@ final class AccountingSchema implements ImportSchema {
         if (hasDebits(sheet)) {
             questions.add(question(sheet, DEBIT, "RECEIVED", "SPENT"));
         }
-        if (!sheet.has(AccountingField.CONTRIBUTOR.name()) && !sources.pledges().isEmpty()) {
+        if (!sheet.has(AccountingField.CONTRIBUTOR.name()) && !fundingSourceMatcher.pledges().isEmpty()) {
             List<Question.Option> options = new ArrayList<>();
-            sources.pledges()
+            fundingSourceMatcher.pledges()
                     .forEach(it -> options.add(new Question.Option(it.id().toString(), Message.text(it.label()))));
             options.add(new Question.Option("NONE", Message.of("accounting.question.contribution.NONE")));
             questions.add(Question.of(
@@ -103,11 +103,11 @@ final class AccountingSchema implements ImportSchema {
 
     /** Without an answer, the API reads a column that has negative numbers as signed. */
     private static Question amounts(MappedSheet sheet) {
-        Question asked = question(sheet, AMOUNTS, SIGNED, "RECEIVED", "SPENT");
+        Question amountsQuestion = question(sheet, AMOUNTS, SIGNED, "RECEIVED", "SPENT");
         Remark assumption = Remark.of("SIGNS_ASSUMED", Message.of("accounting.warning.signs-assumed"));
         return hasNegatives(sheet)
-                ? new Question(asked.key(), asked.text(), asked.options(), asked.answer(), assumption)
-                : asked;
+                ? new Question(amountsQuestion.key(), amountsQuestion.text(), amountsQuestion.options(), amountsQuestion.answer(), assumption)
+                : amountsQuestion;
     }
 
     static boolean hasNegatives(MappedSheet sheet) {

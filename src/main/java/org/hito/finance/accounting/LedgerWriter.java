@@ -25,18 +25,18 @@ class LedgerWriter {
     record Written(List<ReportedRow> rows, List<ReportedRow> added, List<LedgerSide> missing, List<ImportItem> items) {}
 
     private final RecordedEntries entries;
-    private final RowRecorder recorder;
+    private final AccountingRowRecorder recorder;
     private final JdbcClient jdbc;
     private final MessageSource texts;
 
-    LedgerWriter(RecordedEntries entries, RowRecorder recorder, JdbcClient jdbc, MessageSource texts) {
+    LedgerWriter(RecordedEntries entries, AccountingRowRecorder recorder, JdbcClient jdbc, MessageSource texts) {
         this.entries = entries;
         this.recorder = recorder;
         this.jdbc = jdbc;
         this.texts = texts;
     }
 
-    Written write(UUID initiative, AccountingFile file, Runnable onRow) {
+    Written write(UUID initiative, AccountingFileReader file, Runnable onRow) {
         // The second of two concurrent imports waits here, and then finds the entries of the first.
         jdbc.sql("SELECT pg_advisory_xact_lock(hashtext('finance.accounting ' || ?))")
                 .param(initiative.toString())

@@ -49,7 +49,7 @@ class RecordedEntries {
 
     private List<LedgerEntry> list(UUID initiative, boolean annulled) {
         LedgerFilter filter = new LedgerFilter(null, null, null, null, null, null, annulled);
-        return PageOf.all(after -> entries.page(initiative, filter, after, AccountingFile.MAX_ROWS))
+        return PageOf.all(after -> entries.page(initiative, filter, after, AccountingFileReader.MAX_ROWS))
                 .toList();
     }
 }

@@ -13,7 +13,7 @@ import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A pledge with the sums of its receipts and direct expenses. {@link PledgeTerms} describes its terms. {@link Balances} adds its share of a
+ * A pledge with the sums of its receipts and direct expenses. {@link PledgeTerms} describes its terms. {@link ContributionBalances} adds its share of a
  * project's expenses.
  *
  * @param project null if it is for the initiative itself

@@ -155,7 +155,7 @@ class ContributionRecords implements RecordDeclaration {
                                 "SELECT '/actors/' || organisation FROM contribution WHERE project = :id",
                                 "organisation"))
                         .comparedBy(() -> exceptRemoved(comparisons()))
-                        .comparedBy(() -> exceptRemoved(ChangeComparisons.of(rows))),
+                        .comparedBy(() -> exceptRemoved(ContributionAuditComparisons.of(rows))),
                 RecordType.withoutTable("resource-plan").readableBy(READERS).events("actor.resources-needed"));
     }
 
@@ -283,8 +283,8 @@ class ContributionRecords implements RecordDeclaration {
                                           WHERE m.contribution = c.id AND NOT m.undone AND m.told_by NOT IN ('%s', '%s')) told
                                         """
                                                 .formatted(
-                                                        MoveContribution.form(Movement.Kind.RECEIVED),
-                                                        MoveContribution.form(Movement.Kind.SPENT))))
+                                                        MovementRecorder.form(Movement.Kind.RECEIVED),
+                                                        MovementRecorder.form(Movement.Kind.SPENT))))
                         .since("contributionSource", "inKind", "receivedAs", "receivedBy"),
                 new Comparison(
                                 ID,
@@ -347,7 +347,7 @@ class ContributionRecords implements RecordDeclaration {
                 FROM contribution_movement m JOIN contribution c ON c.id = m.contribution
                 WHERE m.kind = '%s' AND m.told_by = '%s' AND NOT m.undone ORDER BY m.recorded_at, m.id
                 """
-                        .formatted(kind, MoveContribution.form(kind)));
+                        .formatted(kind, MovementRecorder.form(kind)));
     }
 
     private Rows of(String query) {

@@ -15,7 +15,7 @@ import java.util.UUID;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import org.hito.finance.ledger.Movement;
-import org.hito.finance.period.MoneyChanges;
+import org.hito.finance.period.ClosedYearGuard;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.NotFound;
@@ -40,7 +40,7 @@ public class Contributions {
     private final CurrentUser currentUser;
     private final CommunityCalendar calendar;
     private final Clock clock;
-    private final MoneyChanges changes;
+    private final ClosedYearGuard changes;
     private final PledgeChanges pledgeChanges;
 
     Contributions(
@@ -50,7 +50,7 @@ public class Contributions {
             CurrentUser currentUser,
             CommunityCalendar calendar,
             Clock clock,
-            MoneyChanges changes,
+            ClosedYearGuard changes,
             PledgeChanges pledgeChanges) {
         this.table = table;
         this.movements = movements;
@@ -133,9 +133,9 @@ public class Contributions {
      * since been corrected or annulled outside the form, its row does not undo that change.
      */
     @Transactional(propagation = Propagation.MANDATORY)
-    public void syncWithForm(UUID initiative, @Nullable UUID project, String form, Collection<PledgeTerms> told) {
+    public void syncWithForm(UUID initiative, @Nullable UUID project, String form, Collection<PledgeTerms> submitted) {
         List<Contribution> known = new ArrayList<>(table.enteredInForm(initiative, project, form));
-        List<PledgeTerms> rest = new ArrayList<>(told);
+        List<PledgeTerms> rest = new ArrayList<>(submitted);
         Map<UUID, Set<String>> earlier =
                 pledgeChanges.earlierTerms(known.stream().map(Contribution::id).toList());
         rest.removeIf(pledgeTerms -> removeMatch(

@@ -22,19 +22,19 @@ import org.springframework.stereotype.Component;
 class ContributionsOfFirm implements OrganisationProfileSource, ContributionHistory {
 
     private final ContributionTable contributions;
-    private final ContributionStatusLabels words;
+    private final ContributionStatusLabels statusLabels;
     private final Amounts amounts;
     private final MessageSource messages;
     private final ContributionList list;
 
     ContributionsOfFirm(
             ContributionTable contributions,
-            ContributionStatusLabels words,
+            ContributionStatusLabels statusLabels,
             Amounts amounts,
             MessageSource messages,
             ContributionList list) {
         this.contributions = contributions;
-        this.words = words;
+        this.statusLabels = statusLabels;
         this.amounts = amounts;
         this.messages = messages;
         this.list = list;
@@ -67,7 +67,7 @@ class ContributionsOfFirm implements OrganisationProfileSource, ContributionHist
 
     private Line line(Contribution it, @Nullable String path) {
         return new Line(
-                it.purpose(), amounts.of(it.amount(), it.currency()) + " · " + words.state(it), null, path, it.day());
+                it.purpose(), amounts.of(it.amount(), it.currency()) + " · " + statusLabels.state(it), null, path, it.day());
     }
 
     private String text(String key, Object... args) {

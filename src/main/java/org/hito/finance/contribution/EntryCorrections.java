@@ -18,7 +18,7 @@ import org.hito.finance.ledger.Movement;
 import org.hito.finance.ledger.ProjectExpenses;
 import org.hito.finance.ledger.Spending;
 import org.hito.finance.period.DirectorMoneyNotifier;
-import org.hito.finance.period.MoneyChanges;
+import org.hito.finance.period.ClosedYearGuard;
 import org.hito.form.FieldError;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Permission;
@@ -63,15 +63,15 @@ class EntryCorrections implements Correctable<LedgerEntry> {
     private final LedgerEntries entries;
     private final EntryTitles titles;
     private final EntryForm form;
-    private final EntryLimits limits;
+    private final LedgerCorrectionValidator limits;
     private final ContributionTable table;
     private final Contributions contributions;
-    private final MoveContribution movements;
-    private final MovementDoubts doubts;
+    private final MovementRecorder movements;
+    private final MovementWarnings doubts;
     private final ProjectExpenses expenses;
     private final PledgeEdits pledges;
     private final FundedProjectLookup projects;
-    private final MoneyChanges changes;
+    private final ClosedYearGuard changes;
     private final Annulments annulments;
     private final ContributionAuditWriter auditLog;
     private final TeamAccess team;
@@ -81,15 +81,15 @@ class EntryCorrections implements Correctable<LedgerEntry> {
             LedgerEntries entries,
             EntryTitles titles,
             EntryForm form,
-            EntryLimits limits,
+            LedgerCorrectionValidator limits,
             ContributionTable table,
             Contributions contributions,
-            MoveContribution movements,
-            MovementDoubts doubts,
+            MovementRecorder movements,
+            MovementWarnings doubts,
             ProjectExpenses expenses,
             PledgeEdits pledges,
             FundedProjectLookup projects,
-            MoneyChanges changes,
+            ClosedYearGuard changes,
             Annulments annulments,
             ContributionAuditWriter auditLog,
             TeamAccess team,

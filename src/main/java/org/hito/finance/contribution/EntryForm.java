@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.finance.ledger.LedgerEntry;
-import org.hito.finance.period.MoneyChanges;
+import org.hito.finance.period.ClosedYearGuard;
 import org.hito.organisation.register.NormalisedNumbers;
 import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
@@ -40,10 +40,10 @@ class EntryForm {
                 .put("invoiceNumber", it.invoiceNumber())
                 .put("budgetLine", it.budgetLine());
         it.evidence().forEach(data.putArray("evidence")::add);
-        String id = shared ? "record-spending" : MoveContribution.form(it.kind());
+        String id = shared ? "record-spending" : MovementRecorder.form(it.kind());
         TaskForms.PreparedForm form =
                 forms.getObject().blank(id, new FormPrefill(data.removeNulls(), Map.of(), it.currency()), it.id());
-        return form.offering(form.schema().without(MoneyChanges.GROUNDS));
+        return form.offering(form.schema().without(ClosedYearGuard.GROUNDS));
     }
 
     /** The form of a shared expense has another key for the date. */

@@ -22,7 +22,7 @@ import org.springframework.stereotype.Component;
 @Component
 class LedgerRecords implements RecordDeclaration {
 
-    private record Figures(Contribution contribution, Balances.Balance balance) {}
+    private record Figures(Contribution contribution, ContributionBalances.Balance balance) {}
 
     private static final String PAGE = "{coalesce('/contributions/' || it.contribution, '/projects/' || it.project)}";
     private static final String PROJECT_NAME = "(SELECT name FROM finance_project p WHERE p.id = it.project)";
@@ -30,12 +30,12 @@ class LedgerRecords implements RecordDeclaration {
             "(it.project IS NOT NULL AND it.cash AND it.currency = '" + Spendings.CURRENCY + "' AND it.kind = 'SPENT')";
 
     private final ContributionTable contributions;
-    private final Balances balances;
+    private final ContributionBalances contributionBalances;
     private final FundedProjectLookup funded;
 
-    LedgerRecords(ContributionTable contributions, Balances balances, FundedProjectLookup funded) {
+    LedgerRecords(ContributionTable contributions, ContributionBalances contributionBalances, FundedProjectLookup funded) {
         this.contributions = contributions;
-        this.balances = balances;
+        this.contributionBalances = contributionBalances;
         this.funded = funded;
     }
 
@@ -91,7 +91,7 @@ class LedgerRecords implements RecordDeclaration {
 
     private Map<UUID, Figures> figures(List<UUID> ids) {
         List<Contribution> all = contributions.all(ids);
-        Balances.Sheet sheet = balances.of(all);
+        ContributionBalances.Sheet sheet = contributionBalances.of(all);
         return all.stream().collect(Collectors.toMap(Contribution::id, it -> new Figures(it, sheet.of(it))));
     }
 

@@ -43,8 +43,8 @@ class MovementTable {
                         """)
                 .params(
                         contribution,
-                        MoveContribution.form(Movement.Kind.RECEIVED),
-                        MoveContribution.form(Movement.Kind.SPENT))
+                        MovementRecorder.form(Movement.Kind.RECEIVED),
+                        MovementRecorder.form(Movement.Kind.SPENT))
                 .query(ROW)
                 .list();
     }

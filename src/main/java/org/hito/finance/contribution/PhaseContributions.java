@@ -97,7 +97,7 @@ public class PhaseContributions {
         List<Commitment> money = commitments.stream()
                 .filter(it -> it.kind() == CommitmentKind.MONEY && it.amount() != null)
                 .toList();
-        Map<String, ParticipantRegister.Part> actors =
+        Map<String, ParticipantRegister.Part> participants =
                 register.parts(initiative, money.stream().map(Commitment::actor).toList());
         Set<UUID> known = table.enteredInForm(initiative, null, OF_PHASE_THREE).stream()
                 .map(Contribution::organisation)
@@ -107,7 +107,7 @@ public class PhaseContributions {
                 null,
                 OF_PHASE_ONE,
                 money.stream()
-                        .map(it -> promise(it, actors.get(it.actor())).on(pledgedOn))
+                        .map(it -> promise(it, participants.get(it.actor())).on(pledgedOn))
                         .filter(it -> !known.contains(it.organisation()))
                         .toList());
     }
@@ -115,18 +115,18 @@ public class PhaseContributions {
     /** Records the resources and needs of phase III, replacing the earlier ones. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void recordResources(
-            UUID initiative, BigDecimal yearlyBudget, BigDecimal years, Collection<SecuredResource> told) {
+            UUID initiative, BigDecimal yearlyBudget, BigDecimal years, Collection<SecuredResource> securedResources) {
         plans.save(initiative, new ResourcePlan(yearlyBudget, PESOS, years));
-        recordResources(initiative, told);
+        recordResources(initiative, securedResources);
     }
 
     /** Records the resources of phase III without a resource plan. */
     @Transactional(propagation = Propagation.MANDATORY)
-    public void recordResources(UUID initiative, Collection<SecuredResource> told) {
-        Map<String, ParticipantRegister.Part> actors = register.parts(
-                initiative, told.stream().map(SecuredResource::contributor).toList());
-        List<PledgeTerms> promises = told.stream()
-                .map(it -> it.by(organisation(actors.get(it.contributor())), calendar.today()))
+    public void recordResources(UUID initiative, Collection<SecuredResource> securedResources) {
+        Map<String, ParticipantRegister.Part> participants = register.parts(
+                initiative, securedResources.stream().map(SecuredResource::contributor).toList());
+        List<PledgeTerms> promises = securedResources.stream()
+                .map(it -> it.by(organisation(participants.get(it.contributor())), calendar.today()))
                 .toList();
         contributions.syncWithForm(initiative, null, OF_PHASE_THREE, promises);
         Set<UUID> now = promises.stream().map(PledgeTerms::organisation).collect(Collectors.toSet());
@@ -135,10 +135,10 @@ public class PhaseContributions {
                 .forEach(contributions::drop);
     }
 
-    private static PledgeTerms promise(Commitment it, ParticipantRegister.@Nullable Part actor) {
-        ActorKind kind = actor == null ? null : actor.kind();
+    private static PledgeTerms promise(Commitment it, ParticipantRegister.@Nullable Part participant) {
+        ActorKind kind = participant == null ? null : participant.kind();
         return PledgeTerms.cash(
-                organisation(actor),
+                organisation(participant),
                 ContributionSource.of(kind),
                 Objects.requireNonNull(it.amount()),
                 Objects.requireNonNullElse(it.currency(), PESOS),
@@ -146,7 +146,7 @@ public class PhaseContributions {
                 it.description());
     }
 
-    private static UUID organisation(ParticipantRegister.@Nullable Part actor) {
-        return Objects.requireNonNull(actor).organisation();
+    private static UUID organisation(ParticipantRegister.@Nullable Part participant) {
+        return Objects.requireNonNull(participant).organisation();
     }
 }

@@ -10,12 +10,12 @@ import org.hito.annulment.Annulments;
 import org.hito.annulment.DependentRecords;
 import org.hito.annulment.DependentRecords.Dependent;
 import org.hito.command.Target;
-import org.hito.finance.ledger.AmountDoubts;
+import org.hito.finance.ledger.MoneyEntryWarnings;
 import org.hito.finance.ledger.EntryTitles;
 import org.hito.finance.ledger.LedgerEntries;
 import org.hito.finance.ledger.LedgerEntry;
 import org.hito.finance.period.DirectorMoneyNotifier;
-import org.hito.finance.period.MoneyChanges;
+import org.hito.finance.period.ClosedYearGuard;
 import org.hito.initiative.TeamAccess;
 import org.hito.organisation.correction.FormerContributors;
 import org.hito.platform.CommunityCalendar;
@@ -34,11 +34,11 @@ class PledgeCorrections implements Correctable<Contribution> {
     private final ContributionTable table;
     private final PledgeForm form;
     private final PledgeEdits edits;
-    private final Contributors contributors;
+    private final ContributorResolver contributorResolver;
     private final LedgerEntries entries;
     private final EntryTitles titles;
-    private final AmountDoubts doubts;
-    private final MoneyChanges changes;
+    private final MoneyEntryWarnings doubts;
+    private final ClosedYearGuard changes;
     private final Annulments annulments;
     private final ContributionAuditWriter auditLog;
     private final TeamAccess team;
@@ -51,11 +51,11 @@ class PledgeCorrections implements Correctable<Contribution> {
             ContributionTable table,
             PledgeForm form,
             PledgeEdits edits,
-            Contributors contributors,
+            ContributorResolver contributorResolver,
             LedgerEntries entries,
             EntryTitles titles,
-            AmountDoubts doubts,
-            MoneyChanges changes,
+            MoneyEntryWarnings doubts,
+            ClosedYearGuard changes,
             Annulments annulments,
             ContributionAuditWriter auditLog,
             TeamAccess team,
@@ -66,7 +66,7 @@ class PledgeCorrections implements Correctable<Contribution> {
         this.table = table;
         this.form = form;
         this.edits = edits;
-        this.contributors = contributors;
+        this.contributorResolver = contributorResolver;
         this.entries = entries;
         this.titles = titles;
         this.doubts = doubts;
@@ -143,10 +143,10 @@ class PledgeCorrections implements Correctable<Contribution> {
 
     @Override
     public UUID correct(Contribution before, FormInput input, String grounds) {
-        RecordContributionForm typed = input.validate(RecordContributionForm.class, contributors::check);
+        RecordContributionForm typed = input.validate(RecordContributionForm.class, contributorResolver::check);
         UUID organisation = typed.contributor().strip().equals(before.contributor())
                 ? before.organisation()
-                : contributors.resolve(before.initiative(), typed.contributor());
+                : contributorResolver.resolve(before.initiative(), typed.contributor());
         // As in a new pledge, an empty date means the day on which it was recorded.
         LocalDate pledgedOn = typed.pledgedOn() == null && before.pledgedOn() != null
                 ? calendar.dayOf(before.promisedAt())

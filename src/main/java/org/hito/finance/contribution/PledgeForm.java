@@ -2,7 +2,7 @@ package org.hito.finance.contribution;
 
 import java.util.List;
 import java.util.Map;
-import org.hito.finance.period.MoneyChanges;
+import org.hito.finance.period.ClosedYearGuard;
 import org.hito.form.FormOption;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.web.Amounts;
@@ -77,7 +77,7 @@ class PledgeForm {
         FormPrefill prefill = new FormPrefill(
                 data.removeNulls(), Map.of("initiatives", List.of(initiative), "projects", List.of(project)));
         TaskForms.PreparedForm form = forms.getObject().blank(RecordContribution.FORM, prefill, it.id());
-        return form.offering(form.schema().without(MoneyChanges.GROUNDS))
+        return form.offering(form.schema().without(ClosedYearGuard.GROUNDS))
                 .showing(List.of("initiative", "project", "form"));
     }
 

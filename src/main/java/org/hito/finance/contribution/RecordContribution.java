@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.hito.command.CommandRoute;
-import org.hito.finance.ledger.AmountDoubts;
-import org.hito.finance.period.MoneyChanges;
+import org.hito.finance.ledger.MoneyEntryWarnings;
+import org.hito.finance.period.ClosedYearGuard;
 import org.hito.form.FormOption;
 import org.hito.initiative.OwnInitiatives;
 import org.hito.initiative.TeamAccess;
@@ -41,27 +41,27 @@ public class RecordContribution implements FormCommand<OwnInitiatives, Contribut
 
     private final TeamAccess access;
     private final Contributions contributions;
-    private final Contributors contributors;
-    private final AmountDoubts doubts;
+    private final ContributorResolver contributorResolver;
+    private final MoneyEntryWarnings doubts;
     private final FundedProjectLookup projects;
     private final CommunityCalendar calendar;
     private final MessageSource texts;
     private final JsonMapper json;
-    private final MoneyChanges changes;
+    private final ClosedYearGuard changes;
 
     RecordContribution(
             TeamAccess access,
             Contributions contributions,
-            Contributors contributors,
-            AmountDoubts doubts,
+            ContributorResolver contributorResolver,
+            MoneyEntryWarnings doubts,
             FundedProjectLookup projects,
             CommunityCalendar calendar,
             MessageSource texts,
             JsonMapper json,
-            MoneyChanges changes) {
+            ClosedYearGuard changes) {
         this.access = access;
         this.contributions = contributions;
-        this.contributors = contributors;
+        this.contributorResolver = contributorResolver;
         this.doubts = doubts;
         this.projects = projects;
         this.calendar = calendar;
@@ -92,13 +92,13 @@ public class RecordContribution implements FormCommand<OwnInitiatives, Contribut
 
     @Override
     public Contribution execute(OwnInitiatives initiatives, FormInput input) {
-        RecordContributionForm form = input.validate(RecordContributionForm.class, contributors::check);
+        RecordContributionForm form = input.validate(RecordContributionForm.class, contributorResolver::check);
         UUID initiative = UUID.fromString(form.initiative());
         projects.lock(form.projectId());
         projects.mayPledge(form.projectId()).require();
         doubts.checkPledge(initiative, null, form.amount(), form.currency());
         doubts.checkDates(form.pledgedOn(), form.due());
-        PledgeTerms pledgeTerms = form.by(contributors.resolve(initiative, form.contributor()))
+        PledgeTerms pledgeTerms = form.by(contributorResolver.resolve(initiative, form.contributor()))
                 .on(Objects.requireNonNullElseGet(form.pledgedOn(), calendar::today));
         return contributions.pledge(initiative, form.projectId(), FORM, pledgeTerms, form.grounds());
     }

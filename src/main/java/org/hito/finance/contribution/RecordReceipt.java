@@ -23,11 +23,11 @@ import org.springframework.core.annotation.Order;
 @CommandForm(title = "funding.receipts", lead = "funding.receipts.lead")
 public class RecordReceipt implements FormCommand<Contribution, Contribution> {
 
-    private final MoveContribution movements;
+    private final MovementRecorder movements;
     private final FundedProjectLookup projects;
     private final TeamAccess team;
 
-    RecordReceipt(MoveContribution movements, FundedProjectLookup projects, TeamAccess team) {
+    RecordReceipt(MovementRecorder movements, FundedProjectLookup projects, TeamAccess team) {
         this.movements = movements;
         this.projects = projects;
         this.team = team;

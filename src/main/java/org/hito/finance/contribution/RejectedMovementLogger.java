@@ -44,8 +44,8 @@ public class RejectedMovementLogger {
         JsonNode amount = sent.path("amount");
         try {
             return Objects.requireNonNull(transaction.execute(status -> movement.get()));
-        } catch (ProblemException refusal) {
-            Optional<String> why = rejectionCode(refusal).filter(it -> amount.isNumber());
+        } catch (ProblemException rejection) {
+            Optional<String> why = rejectionCode(rejection).filter(it -> amount.isNumber());
             // pages wrap this in their own transaction, whose rollback would discard the entry
             why.ifPresent(it ->
                     AfterRequest.then(() -> transaction.executeWithoutResult(status -> auditLog.record(refused.get()
@@ -53,30 +53,30 @@ public class RejectedMovementLogger {
                             .with("payee", textOrNull(sent.path("payee")))
                             .with("concept", textOrNull(sent.path("concept")))
                             .with("refusal", it)
-                            .with("left", refusal.members().get("left"))))));
-            throw refusal;
+                            .with("left", rejection.members().get("left"))))));
+            throw rejection;
         }
     }
 
     /** Returns null for empty text or text longer than the form allows, because the rejected form may be invalid. */
     private static @Nullable String textOrNull(JsonNode typed) {
-        String words = typed.isString() ? typed.stringValue().strip() : "";
-        return words.isEmpty() || words.length() > LONGEST ? null : words;
+        String typedText = typed.isString() ? typed.stringValue().strip() : "";
+        return typedText.isEmpty() || typedText.length() > LONGEST ? null : typedText;
     }
 
     /**
      * Returns the code of a rejection due to a money rule or the current state. Typing errors and missing permissions are
      * not logged here.
      */
-    private static Optional<String> rejectionCode(ProblemException refusal) {
-        if (refusal instanceof FormInvalid invalid) {
+    private static Optional<String> rejectionCode(ProblemException rejection) {
+        if (rejection instanceof FormInvalid invalid) {
             return invalid.fieldErrors().stream()
                             .anyMatch(it -> "no-money-to-firms".equals(it.args().get("kind")))
                     ? Optional.of(TO_A_FIRM)
                     : Optional.empty();
         }
-        return refusal.countsAsRejection() && refusal.status() == HttpStatus.CONFLICT
-                ? Optional.of(refusal.type().replace('-', '_').toUpperCase(Locale.ROOT))
+        return rejection.countsAsRejection() && rejection.status() == HttpStatus.CONFLICT
+                ? Optional.of(rejection.type().replace('-', '_').toUpperCase(Locale.ROOT))
                 : Optional.empty();
     }
 }

@@ -5,7 +5,7 @@ import java.time.LocalDate;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
-import org.hito.finance.period.MoneyChanges;
+import org.hito.finance.period.ClosedYearGuard;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
@@ -28,10 +28,10 @@ class ReschedulePledge implements InputCommand<Contribution, ReschedulePledge.Ne
 
     private final ContributionTable table;
     private final PledgeEdits edits;
-    private final MoneyChanges changes;
+    private final ClosedYearGuard changes;
     private final TeamAccess team;
 
-    ReschedulePledge(ContributionTable table, PledgeEdits edits, MoneyChanges changes, TeamAccess team) {
+    ReschedulePledge(ContributionTable table, PledgeEdits edits, ClosedYearGuard changes, TeamAccess team) {
         this.table = table;
         this.edits = edits;
         this.changes = changes;

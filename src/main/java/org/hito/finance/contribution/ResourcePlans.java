@@ -52,7 +52,7 @@ public class ResourcePlans {
     /** Saving the same plan again changes nothing. */
     void save(UUID initiative, ResourcePlan plan) {
         Instant now = clock.instant();
-        int told = jdbc.sql(
+        int changedRows = jdbc.sql(
                         """
                         INSERT INTO resource_plan (initiative, yearly_budget, currency, years, told_at) VALUES (?, ?, ?, ?, ?)
                         ON CONFLICT (initiative) DO UPDATE SET yearly_budget = excluded.yearly_budget, currency = excluded.currency,
@@ -62,7 +62,7 @@ public class ResourcePlans {
                         """)
                 .params(initiative, plan.yearlyBudget(), plan.currency(), plan.years(), Timestamp.from(now))
                 .update();
-        if (told > 0) {
+        if (changedRows > 0) {
             auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "actor.resources-needed")
                     .with("amount", plan.yearlyBudget())
                     .with("currency", plan.currency())

@@ -25,16 +25,16 @@ import org.springframework.core.annotation.Order;
 @CommandForm(title = "funding.spendings", lead = "funding.spendings.lead")
 public class SpendContribution implements FormCommand<Contribution, Contribution> {
 
-    private final MoveContribution movements;
+    private final MovementRecorder movements;
     private final FundedProjectLookup projects;
     private final TeamAccess team;
-    private final Balances balances;
+    private final ContributionBalances contributionBalances;
 
-    SpendContribution(MoveContribution movements, FundedProjectLookup projects, TeamAccess team, Balances balances) {
+    SpendContribution(MovementRecorder movements, FundedProjectLookup projects, TeamAccess team, ContributionBalances contributionBalances) {
         this.movements = movements;
         this.projects = projects;
         this.team = team;
-        this.balances = balances;
+        this.contributionBalances = contributionBalances;
     }
 
     @Override
@@ -51,7 +51,7 @@ public class SpendContribution implements FormCommand<Contribution, Contribution
 
     @Override
     public FormPrefill prefill(Contribution contribution) {
-        BigDecimal balance = balances.of(contribution).left();
+        BigDecimal balance = contributionBalances.of(contribution).left();
         return movements.prefill(
                 contribution, projects.limit(contribution).map(balance::min).orElse(balance));
     }

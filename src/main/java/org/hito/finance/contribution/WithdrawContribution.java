@@ -9,7 +9,7 @@ import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.command.ReasonRequest;
 import org.hito.command.Redirect;
-import org.hito.finance.period.MoneyChanges;
+import org.hito.finance.period.ClosedYearGuard;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
@@ -32,7 +32,7 @@ public class WithdrawContribution implements InputCommand<Contribution, ReasonRe
     private final TeamAccess access;
     private final ContributionAuditWriter auditLog;
     private final Clock clock;
-    private final MoneyChanges changes;
+    private final ClosedYearGuard changes;
 
     WithdrawContribution(
             ContributionTable table,
@@ -40,7 +40,7 @@ public class WithdrawContribution implements InputCommand<Contribution, ReasonRe
             TeamAccess access,
             ContributionAuditWriter auditLog,
             Clock clock,
-            MoneyChanges changes) {
+            ClosedYearGuard changes) {
         this.table = table;
         this.projects = projects;
         this.access = access;

@@ -5,7 +5,7 @@ import org.hito.annulment.Annullable;
 import org.hito.annulment.Annulments;
 import org.hito.command.Target;
 import org.hito.finance.period.DirectorMoneyNotifier;
-import org.hito.finance.period.MoneyChanges;
+import org.hito.finance.period.ClosedYearGuard;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
@@ -23,7 +23,7 @@ class WriteOffAnnulment implements Annullable<WriteOffAnnulment.WriteOff> {
     private final PledgeChanges pledgeChanges;
     private final ContributionList contributions;
     private final Annulments annulments;
-    private final MoneyChanges changes;
+    private final ClosedYearGuard changes;
     private final ContributionAuditWriter auditLog;
     private final TeamAccess team;
     private final Amounts amounts;
@@ -34,7 +34,7 @@ class WriteOffAnnulment implements Annullable<WriteOffAnnulment.WriteOff> {
             PledgeChanges pledgeChanges,
             ContributionList contributions,
             Annulments annulments,
-            MoneyChanges changes,
+            ClosedYearGuard changes,
             ContributionAuditWriter auditLog,
             TeamAccess team,
             Amounts amounts,

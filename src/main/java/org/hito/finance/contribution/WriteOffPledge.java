@@ -8,7 +8,7 @@ import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.Irreversible;
 import org.hito.command.Target;
-import org.hito.finance.period.MoneyChanges;
+import org.hito.finance.period.ClosedYearGuard;
 import org.hito.form.FieldError;
 import org.hito.form.typed.TypedAmount;
 import org.hito.initiative.TeamAccess;
@@ -36,11 +36,11 @@ class WriteOffPledge implements InputCommand<Contribution, WriteOffPledge.Pledge
     private static final int DECIMALS = 2;
 
     private final PledgeEdits edits;
-    private final MoneyChanges changes;
+    private final ClosedYearGuard changes;
     private final CommunityCalendar calendar;
     private final TeamAccess team;
 
-    WriteOffPledge(PledgeEdits edits, MoneyChanges changes, CommunityCalendar calendar, TeamAccess team) {
+    WriteOffPledge(PledgeEdits edits, ClosedYearGuard changes, CommunityCalendar calendar, TeamAccess team) {
         this.edits = edits;
         this.changes = changes;
         this.calendar = calendar;

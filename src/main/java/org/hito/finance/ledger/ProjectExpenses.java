@@ -22,7 +22,7 @@ public class ProjectExpenses {
 
     private final Spendings spendings;
     private final LedgerEntries entries;
-    private final AmountDoubts amountDoubts;
+    private final MoneyEntryWarnings moneyEntryWarnings;
     private final PlausibilityWarnings plausibilityWarnings;
     private final Amounts amounts;
     private final AuditLog auditLog;
@@ -30,13 +30,13 @@ public class ProjectExpenses {
     ProjectExpenses(
             Spendings spendings,
             LedgerEntries entries,
-            AmountDoubts amountDoubts,
+            MoneyEntryWarnings moneyEntryWarnings,
             PlausibilityWarnings plausibilityWarnings,
             Amounts amounts,
             AuditLog auditLog) {
         this.spendings = spendings;
         this.entries = entries;
-        this.amountDoubts = amountDoubts;
+        this.moneyEntryWarnings = moneyEntryWarnings;
         this.plausibilityWarnings = plausibilityWarnings;
         this.amounts = amounts;
         this.auditLog = auditLog;
@@ -44,8 +44,8 @@ public class ProjectExpenses {
 
     /** Raises the doubts about an expense that is about to be added. */
     public void check(UUID initiative, Spending it) {
-        amountDoubts.checkMovement(initiative, it.project(), Movement.Kind.SPENT, it.amount(), Spendings.CURRENCY);
-        amountDoubts.checkInvoice(initiative, it.payee(), it.invoiceNumber());
+        moneyEntryWarnings.checkMovement(initiative, it.project(), Movement.Kind.SPENT, it.amount(), Spendings.CURRENCY);
+        moneyEntryWarnings.checkInvoice(initiative, it.payee(), it.invoiceNumber());
         List<LedgerEntry> cash = entries.of(List.of(), List.of(it.project())).stream()
                 .filter(LedgerEntry::inProjectBudget)
                 .toList();

@@ -51,12 +51,12 @@ class ChargeAuditWriter {
                 .with("grounds", grounds));
     }
 
-    void promised(Charge it, LocalDate day, String words) {
+    void promised(Charge it, LocalDate day, String note) {
         auditLog.record(entry("actor.payment-promised", it)
                 .with("day", day.toString())
                 .with("amountBefore", it.amount())
                 .with("payByBefore", it.payBy().toString())
-                .with("grounds", words));
+                .with("grounds", note));
     }
 
     private static AuditEntry entry(String event, Charge it) {

@@ -23,7 +23,7 @@ import org.springframework.stereotype.Component;
 class ChargeTable {
 
     private static final Rows<Charge> ROW = Rows.of(Charge.class);
-    private static final Rows<Earned> SUM = Rows.of(Earned.class);
+    private static final Rows<ServiceIncome> SUM = Rows.of(ServiceIncome.class);
 
     private static final String STATUS =
             "CASE WHEN c.paid >= c.amount THEN 'PAID' WHEN c.written_off THEN 'WRITTEN_OFF' WHEN c.pay_by < :today THEN 'OVERDUE' ELSE 'DUE' END";
@@ -125,7 +125,7 @@ class ChargeTable {
     }
 
     /** Returns the totals by currency. */
-    List<Earned> sums(Filter filter) {
+    List<ServiceIncome> sums(Filter filter) {
         return filtered(
                         "SELECT currency, sum(CASE status WHEN 'WRITTEN_OFF' THEN paid ELSE amount END) AS charged, sum(paid) AS paid,"
                                 + " coalesce(sum(amount - paid) FILTER (WHERE status = 'OVERDUE'), 0) AS overdue FROM "

@@ -37,7 +37,7 @@ import tools.jackson.databind.node.ObjectNode;
 @CommandForm(title = "charge.correct")
 class CorrectCharge implements FormCommand<Charge, Charge>, Edit<Charge> {
 
-    private final ChargeList charges;
+    private final ChargeReader charges;
     private final ChargeChangeTable changes;
     private final ChargeAuditWriter auditLog;
     private final CurrentUser currentUser;
@@ -47,7 +47,7 @@ class CorrectCharge implements FormCommand<Charge, Charge>, Edit<Charge> {
     private final ChargedServices services;
 
     CorrectCharge(
-            ChargeList charges,
+            ChargeReader charges,
             ChargeChangeTable changes,
             ChargeAuditWriter auditLog,
             CurrentUser currentUser,

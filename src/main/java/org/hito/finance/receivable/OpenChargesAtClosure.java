@@ -18,14 +18,14 @@ import org.springframework.transaction.annotation.Transactional;
 @Component
 class OpenChargesAtClosure implements OpenItemsAtClosure {
 
-    private final ChargeList charges;
+    private final ChargeReader charges;
     private final WriteOffCharge writeOff;
     private final ClosureOutcomes settled;
     private final Amounts amounts;
     private final MessageSource messages;
 
     OpenChargesAtClosure(
-            ChargeList charges,
+            ChargeReader charges,
             WriteOffCharge writeOff,
             ClosureOutcomes settled,
             Amounts amounts,
@@ -64,7 +64,7 @@ class OpenChargesAtClosure implements OpenItemsAtClosure {
         }
     }
 
-    private String label(Earned it) {
+    private String label(ServiceIncome it) {
         return messages.getMessage(
                 "charge.open", new Object[] {amounts.of(it.due(), it.currency())}, LocaleContextHolder.getLocale());
     }

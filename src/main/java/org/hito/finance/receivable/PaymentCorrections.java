@@ -5,7 +5,7 @@ import java.util.UUID;
 import org.hito.annulment.Annulments;
 import org.hito.command.Target;
 import org.hito.finance.period.DirectorMoneyNotifier;
-import org.hito.finance.period.MoneyChanges;
+import org.hito.finance.period.ClosedYearGuard;
 import org.hito.initiative.TeamAccess;
 import org.hito.organisation.register.NormalisedNumbers;
 import org.hito.platform.NotFound;
@@ -32,10 +32,10 @@ class PaymentCorrections implements Correctable<PaymentCorrections.ChargePayment
     record ChargePayment(Charge charge, Payment payment) {}
 
     private final PaymentTable payments;
-    private final ChargeList charges;
+    private final ChargeReader charges;
     private final RecordPayment recording;
     private final Annulments annulments;
-    private final MoneyChanges changes;
+    private final ClosedYearGuard changes;
     private final ChargeAuditWriter auditLog;
     private final TeamAccess team;
     private final ObjectProvider<TaskForms> forms;
@@ -46,10 +46,10 @@ class PaymentCorrections implements Correctable<PaymentCorrections.ChargePayment
 
     PaymentCorrections(
             PaymentTable payments,
-            ChargeList charges,
+            ChargeReader charges,
             RecordPayment recording,
             Annulments annulments,
-            MoneyChanges changes,
+            ClosedYearGuard changes,
             ChargeAuditWriter auditLog,
             TeamAccess team,
             ObjectProvider<TaskForms> forms,
@@ -89,7 +89,7 @@ class PaymentCorrections implements Correctable<PaymentCorrections.ChargePayment
     }
 
     private Payment payment(UUID id) {
-        return payments.find(id).orElseThrow(() -> new NotFound(ChargeList.NOT_FOUND));
+        return payments.find(id).orElseThrow(() -> new NotFound(ChargeReader.NOT_FOUND));
     }
 
     @Override
@@ -133,7 +133,7 @@ class PaymentCorrections implements Correctable<PaymentCorrections.ChargePayment
         payment.evidence().forEach(data.putArray("evidence")::add);
         FormPrefill prefill = new FormPrefill(data, Map.of(), it.charge().currency());
         TaskForms.PreparedForm form = forms.getObject().blank("record-payment", prefill, payment.id());
-        return form.offering(form.schema().without(MoneyChanges.GROUNDS));
+        return form.offering(form.schema().without(ClosedYearGuard.GROUNDS));
     }
 
     @Override

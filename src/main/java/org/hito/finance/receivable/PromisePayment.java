@@ -27,8 +27,8 @@ public class PromisePayment {
     }
 
     @Transactional(propagation = Propagation.MANDATORY)
-    public void save(Charge charge, LocalDate day, @Nullable String words) {
-        String said = Objects.requireNonNullElse(words, "");
+    public void save(Charge charge, LocalDate day, @Nullable String note) {
+        String noteText = Objects.requireNonNullElse(note, "");
         changes.add(new ChargeChange(
                 UUID.randomUUID(),
                 charge.id(),
@@ -36,9 +36,9 @@ public class PromisePayment {
                 charge.amount(),
                 charge.payBy(),
                 day,
-                said,
+                noteText,
                 currentUser.get().person(),
                 clock.instant()));
-        auditLog.promised(charge, day, said);
+        auditLog.promised(charge, day, noteText);
     }
 }

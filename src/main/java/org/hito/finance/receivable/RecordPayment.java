@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.command.CommandRoute;
-import org.hito.finance.period.MoneyChanges;
+import org.hito.finance.period.ClosedYearGuard;
 import org.hito.form.FieldError;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CommunityCalendar;
@@ -36,7 +36,7 @@ import tools.jackson.databind.node.ObjectNode;
 public class RecordPayment implements FormCommand<Charge, Charge> {
 
     private final TeamAccess access;
-    private final ChargeList charges;
+    private final ChargeReader charges;
     private final PaymentTable payments;
     private final ChargeAuditWriter auditLog;
     private final ApplicationEventPublisher events;
@@ -44,11 +44,11 @@ public class RecordPayment implements FormCommand<Charge, Charge> {
     private final CommunityCalendar calendar;
     private final Clock clock;
     private final JsonMapper json;
-    private final MoneyChanges changes;
+    private final ClosedYearGuard changes;
 
     RecordPayment(
             TeamAccess access,
-            ChargeList charges,
+            ChargeReader charges,
             PaymentTable payments,
             ChargeAuditWriter auditLog,
             ApplicationEventPublisher events,
@@ -56,7 +56,7 @@ public class RecordPayment implements FormCommand<Charge, Charge> {
             CommunityCalendar calendar,
             Clock clock,
             JsonMapper json,
-            MoneyChanges changes) {
+            ClosedYearGuard changes) {
         this.access = access;
         this.charges = charges;
         this.payments = payments;
@@ -76,7 +76,7 @@ public class RecordPayment implements FormCommand<Charge, Charge> {
 
     @Override
     public Permission precondition(Charge charge) {
-        return ChargeList.unpaid(charge);
+        return ChargeReader.unpaid(charge);
     }
 
     @Override

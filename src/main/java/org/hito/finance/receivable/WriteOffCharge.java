@@ -61,7 +61,7 @@ class WriteOffCharge implements FormCommand<Charge, None> {
 
     @Override
     public Permission precondition(Charge charge) {
-        return ChargeList.expected(charge);
+        return ChargeReader.expected(charge);
     }
 
     @Override

@@ -38,7 +38,7 @@ public class IssuedStatements {
             UUID funder,
             StatementScope scope,
             List<UUID> initiatives,
-            List<Account> accounts,
+            List<StatementAccount> accounts,
             List<StatementDifference> differences) {}
 
     static final String NOT_ANNULLED = Annulments.notAnnulled(IssuedStatement.TYPE, "it.id");
@@ -148,7 +148,7 @@ public class IssuedStatements {
                 clock.instant(),
                 false);
         String figures =
-                json.writeValueAsString(List.copyOf(Figure.of(draft.accounts()).values()));
+                json.writeValueAsString(List.copyOf(StatementFigure.of(draft.accounts()).values()));
         String reported = json.writeValueAsString(draft.differences());
         insert(issued, figures, reported);
         files.forEach((format, content) -> jdbc.sql(

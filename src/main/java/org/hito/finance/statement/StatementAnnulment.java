@@ -18,14 +18,14 @@ import org.springframework.stereotype.Component;
 class StatementAnnulment implements Annullable<IssuedStatement> {
 
     private final IssuedStatements statements;
-    private final StatementIssuers issuers;
+    private final StatementPermissions issuers;
     private final StatementNotifications notifications;
     private final Annulments annulments;
     private final MessageSource messages;
 
     StatementAnnulment(
             IssuedStatements statements,
-            StatementIssuers issuers,
+            StatementPermissions issuers,
             StatementNotifications notifications,
             Annulments annulments,
             MessageSource messages) {

@@ -30,7 +30,7 @@ public record StatementDifference(
         BigDecimal now) {
 
     /** What the funder knows once it has read this difference. */
-    Figure figure() {
-        return new Figure(new Figure.Key(contribution, kind, currency, day, concept), initiative, purpose, now);
+    StatementFigure figure() {
+        return new StatementFigure(new StatementFigure.Key(contribution, kind, currency, day, concept), initiative, purpose, now);
     }
 }

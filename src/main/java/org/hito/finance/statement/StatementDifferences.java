@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.finance.statement.Ledger.Pledge;
+import org.hito.finance.statement.StatementLedger.Pledge;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Rows;
@@ -24,11 +24,11 @@ public class StatementDifferences {
     private record Touched(UUID id, Instant at) {}
 
     private final JdbcClient jdbc;
-    private final LedgerQueries queries;
+    private final StatementQueries queries;
     private final InitiativeAccess access;
     private final CommunityCalendar calendar;
 
-    StatementDifferences(JdbcClient jdbc, LedgerQueries queries, InitiativeAccess access, CommunityCalendar calendar) {
+    StatementDifferences(JdbcClient jdbc, StatementQueries queries, InitiativeAccess access, CommunityCalendar calendar) {
         this.jdbc = jdbc;
         this.queries = queries;
         this.access = access;
@@ -40,7 +40,7 @@ public class StatementDifferences {
      * in periods that begin before its end.
      */
     public List<StatementDifference> toReport(UUID funder, StatementScope scope) {
-        List<Baseline> issued = baselines(funder);
+        List<ReportedFigures> issued = baselines(funder);
         if (issued.isEmpty()) {
             return List.of();
         }
@@ -65,21 +65,21 @@ public class StatementDifferences {
         return compare(funder, baselines(funder), List.of(initiative));
     }
 
-    private List<StatementDifference> compare(UUID funder, List<Baseline> issued, List<UUID> initiatives) {
+    private List<StatementDifference> compare(UUID funder, List<ReportedFigures> issued, List<UUID> initiatives) {
         if (initiatives.isEmpty()) {
             return List.of();
         }
         List<Pledge> pledges = queries.pledgesIn(funder, initiatives);
-        Ledger ledger = queries.ledger(
+        StatementLedger statementLedger = queries.ledger(
                 pledges,
                 pledges.stream().map(Pledge::project).filter(Objects::nonNull).collect(Collectors.toSet()));
         List<Touched> touched = touched(pledges);
         List<StatementDifference> found = new ArrayList<>();
-        for (Baseline statement : issued) {
-            Map<Figure.Key, Figure> known = statement.known(issued);
+        for (ReportedFigures statement : issued) {
+            Map<StatementFigure.Key, StatementFigure> known = statement.known(issued);
             known.values().removeIf(it -> !initiatives.contains(it.initiative()));
             List<Pledge> covered = covered(statement, known.keySet(), pledges, touched);
-            found.addAll(statement.compare(known, Figure.of(ledger.accounts(covered, statement.scope()))));
+            found.addAll(statement.compare(known, StatementFigure.of(statementLedger.accounts(covered, statement.scope()))));
         }
         return found;
     }
@@ -89,9 +89,9 @@ public class StatementDifferences {
      * that a merge of organisations has brought.
      */
     private static List<Pledge> covered(
-            Baseline statement, Set<Figure.Key> known, List<Pledge> pledges, List<Touched> touched) {
+            ReportedFigures statement, Set<StatementFigure.Key> known, List<Pledge> pledges, List<Touched> touched) {
         Set<UUID> ids = Stream.concat(
-                        known.stream().map(Figure.Key::contribution),
+                        known.stream().map(StatementFigure.Key::contribution),
                         touched.stream()
                                 .filter(it -> !it.at().isBefore(statement.at()))
                                 .map(Touched::id))
@@ -119,11 +119,11 @@ public class StatementDifferences {
                 .list();
     }
 
-    private List<Baseline> baselines(UUID funder) {
+    private List<ReportedFigures> baselines(UUID funder) {
         return jdbc.sql("SELECT * FROM finance_statement it WHERE organisation = ? AND %s ORDER BY number"
                         .formatted(IssuedStatements.NOT_ANNULLED))
                 .param(funder)
-                .query(Rows.of(Baseline.class))
+                .query(Rows.of(ReportedFigures.class))
                 .list();
     }
 }

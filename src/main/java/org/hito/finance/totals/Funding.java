@@ -22,26 +22,26 @@ import org.jspecify.annotations.Nullable;
  */
 public record Funding(
         @Nullable ResourcePlan plan,
-        @Nullable Coverage coverage,
+        @Nullable FundingCoverage coverage,
         List<BySource> sources,
         List<BySource> operatingSources,
         List<Contribution> contributions,
         List<Contribution> late,
         List<CurrencyTotals> totals) {
 
-    public record BySource(ContributionSource source, String currency, Sum sum) {}
+    public record BySource(ContributionSource source, String currency, ContributionSum sum) {}
 
     static Funding of(@Nullable ResourcePlan plan, List<Contribution> contributions, LocalDate today) {
         FundingSummary summary = FundingSummary.of(plan, contributions, today);
         return new Funding(
                 plan,
-                plan == null ? null : Coverage.of(plan, contributions),
+                plan == null ? null : FundingCoverage.of(plan, contributions),
                 bySource(contributions, Funding::expected),
                 bySource(
                         contributions.stream()
                                 .filter(it -> it.project() == null)
                                 .toList(),
-                        Sum::of),
+                        ContributionSum::of),
                 contributions,
                 summary.overdue(),
                 summary.totals());
@@ -53,13 +53,13 @@ public record Funding(
     }
 
     /** Unlike the coverage of a closed initiative, this leaves out what it never received. */
-    private static Sum expected(List<Contribution> all) {
+    private static ContributionSum expected(List<Contribution> all) {
         return all.stream()
-                .map(it -> new Sum(it.received().add(it.outstanding()), it.received(), it.spent()))
-                .reduce(Sum.ZERO, Sum::plus);
+                .map(it -> new ContributionSum(it.received().add(it.outstanding()), it.received(), it.spent()))
+                .reduce(ContributionSum.ZERO, ContributionSum::plus);
     }
 
-    private static List<BySource> bySource(List<Contribution> contributions, Function<List<Contribution>, Sum> sum) {
+    private static List<BySource> bySource(List<Contribution> contributions, Function<List<Contribution>, ContributionSum> sum) {
         return contributions.stream()
                 .map(Contribution::currency)
                 .distinct()
@@ -69,7 +69,7 @@ public record Funding(
     }
 
     private static Stream<BySource> bySource(
-            String currency, List<Contribution> contributions, Function<List<Contribution>, Sum> sum) {
+            String currency, List<Contribution> contributions, Function<List<Contribution>, ContributionSum> sum) {
         return Arrays.stream(ContributionSource.values())
                 .map(source -> new BySource(
                         source,

@@ -54,7 +54,7 @@ public record FundingPeriod(
                             due,
                             pledge.currency(),
                             pledge.project() != null,
-                            new Sum(amount, BigDecimal.ZERO, BigDecimal.ZERO)));
+                            new ContributionSum(amount, BigDecimal.ZERO, BigDecimal.ZERO)));
             if (pledge.project() == null && pledge.late(today)) {
                 totals.addOverdue(pledge);
             }
@@ -78,8 +78,8 @@ public record FundingPeriod(
         private final @Nullable Integer year;
         private final SortedSet<Integer> years = new TreeSet<>();
         private final SortedSet<String> currencies = new TreeSet<>();
-        private final Map<String, Sum> operating = new HashMap<>();
-        private final Map<String, Sum> projects = new HashMap<>();
+        private final Map<String, ContributionSum> operating = new HashMap<>();
+        private final Map<String, ContributionSum> projects = new HashMap<>();
         private final Map<String, BigDecimal> overdue = new HashMap<>();
 
         Totals(@Nullable Integer year) {
@@ -90,11 +90,11 @@ public record FundingPeriod(
             return year == null || year == other;
         }
 
-        void add(int inYear, String currency, boolean ofProject, Sum sum) {
+        void add(int inYear, String currency, boolean ofProject, ContributionSum contributionSum) {
             years.add(inYear);
             currencies.add(currency);
             if (covers(inYear)) {
-                (ofProject ? projects : operating).merge(currency, sum, Sum::plus);
+                (ofProject ? projects : operating).merge(currency, contributionSum, ContributionSum::plus);
             }
         }
 
@@ -108,13 +108,13 @@ public record FundingPeriod(
             return Stream.concat(Stream.ofNullable(need).map(ResourcePlan::currency), currencies.stream())
                     .distinct()
                     .map(currency -> {
-                        Sum own = operating.getOrDefault(currency, Sum.ZERO);
+                        ContributionSum own = operating.getOrDefault(currency, ContributionSum.ZERO);
                         return new CurrencyTotals(
                                 currency,
-                                need != null && need.currency().equals(currency) ? Coverage.of(need, own) : null,
+                                need != null && need.currency().equals(currency) ? FundingCoverage.of(need, own) : null,
                                 own,
                                 NormalisedNumbers.number(overdue.getOrDefault(currency, BigDecimal.ZERO)),
-                                projects.getOrDefault(currency, Sum.ZERO));
+                                projects.getOrDefault(currency, ContributionSum.ZERO));
                     })
                     .toList();
         }

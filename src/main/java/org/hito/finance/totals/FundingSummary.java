@@ -32,12 +32,12 @@ public record FundingSummary(List<CurrencyTotals> totals, List<Contribution> ove
                 .distinct()
                 .map(currency -> new CurrencyTotals(
                         currency,
-                        plan != null && plan.currency().equals(currency) ? Coverage.of(plan, all) : null,
-                        Sum.of(operating(all, currency)),
+                        plan != null && plan.currency().equals(currency) ? FundingCoverage.of(plan, all) : null,
+                        ContributionSum.of(operating(all, currency)),
                         NormalisedNumbers.number(operating(overdue, currency).stream()
                                 .map(Contribution::outstanding)
                                 .reduce(BigDecimal.ZERO, BigDecimal::add)),
-                        Sum.of(forProjects(all, currency))))
+                        ContributionSum.of(forProjects(all, currency))))
                 .toList();
         List<Contribution> rescheduled = all.stream()
                 .filter(it -> it.firstDue() != null && it.outstanding().signum() > 0)

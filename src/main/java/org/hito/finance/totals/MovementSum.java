@@ -29,9 +29,9 @@ record MovementSum(
         return List.of(currency, NameNormaliser.of(Objects.toString(budgetLine, "")));
     }
 
-    Sum sum() {
+    ContributionSum sum() {
         return receipt()
-                ? new Sum(BigDecimal.ZERO, amount, BigDecimal.ZERO)
-                : new Sum(BigDecimal.ZERO, BigDecimal.ZERO, amount);
+                ? new ContributionSum(BigDecimal.ZERO, amount, BigDecimal.ZERO)
+                : new ContributionSum(BigDecimal.ZERO, BigDecimal.ZERO, amount);
     }
 }

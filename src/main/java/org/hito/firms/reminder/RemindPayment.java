@@ -13,7 +13,7 @@ import org.hito.command.Redirect;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.finance.receivable.Charge;
-import org.hito.finance.receivable.ChargeList;
+import org.hito.finance.receivable.ChargeReader;
 import org.hito.finance.receivable.ChargeSettled;
 import org.hito.finance.receivable.PromisePayment;
 import org.hito.firms.need.Need;
@@ -51,7 +51,7 @@ public class RemindPayment implements ButtonCommand<Charge, FirmQuestion>, Subje
 
     private static final FormPrefill BY_ITSELF = new FormPrefill(null, Map.of(), Map.of("reached", "=true"));
 
-    private final ChargeList charges;
+    private final ChargeReader charges;
     private final PromisePayment promise;
     private final FirmQuestionSender ask;
     private final FirmQuestions questions;
@@ -62,7 +62,7 @@ public class RemindPayment implements ButtonCommand<Charge, FirmQuestion>, Subje
     private final TeamAccess team;
 
     RemindPayment(
-            ChargeList charges,
+            ChargeReader charges,
             PromisePayment promise,
             FirmQuestionSender ask,
             FirmQuestions questions,
@@ -95,7 +95,7 @@ public class RemindPayment implements ButtonCommand<Charge, FirmQuestion>, Subje
 
     @Override
     public Permission permission(Charge charge) {
-        return team.permission(charge.initiative()).and(ChargeList.expected(charge));
+        return team.permission(charge.initiative()).and(ChargeReader.expected(charge));
     }
 
     /** A second reminder is possible only after the firm has answered the first. */

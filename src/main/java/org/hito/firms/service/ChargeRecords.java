@@ -33,7 +33,7 @@ import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
 import org.hito.audit.record.DisplayedRecords;
 import org.hito.finance.receivable.ChargeChange;
-import org.hito.finance.receivable.ChargeList;
+import org.hito.finance.receivable.ChargeReader;
 import org.hito.finance.receivable.Payment;
 import org.hito.initiative.TeamAccess;
 import org.hito.register.Registers;
@@ -68,13 +68,13 @@ class ChargeRecords implements RecordDeclaration {
     private final AuditedRows rows;
     private final JdbcClient jdbc;
     private final Services services;
-    private final ChargeList chargeList;
+    private final ChargeReader chargeReader;
 
-    ChargeRecords(AuditedRows rows, JdbcClient jdbc, Services services, ChargeList chargeList) {
+    ChargeRecords(AuditedRows rows, JdbcClient jdbc, Services services, ChargeReader chargeReader) {
         this.rows = rows;
         this.jdbc = jdbc;
         this.services = services;
-        this.chargeList = chargeList;
+        this.chargeReader = chargeReader;
     }
 
     @Override
@@ -155,7 +155,7 @@ class ChargeRecords implements RecordDeclaration {
                                 (SELECT s.name || ' · ' || o.name FROM cluster_service s, organisation o
                                   WHERE s.id = it.service AND o.id = it.organisation)
                                 """)
-                        .linkedBy("delivery", 80, chargeList::get)
+                        .linkedBy("delivery", 80, chargeReader::get)
                         .files(
                                 PageFiles.of(
                                         "/charges/{id}",

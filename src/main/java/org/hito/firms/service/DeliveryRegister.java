@@ -10,7 +10,7 @@ import java.util.UUID;
 import org.hito.annulment.AnnullableRecordLoader;
 import org.hito.annulment.DependentRecords;
 import org.hito.finance.period.DirectorMoneyNotifier;
-import org.hito.finance.period.MoneyChanges;
+import org.hito.finance.period.ClosedYearGuard;
 import org.hito.finance.receivable.Payment;
 import org.hito.form.FieldError;
 import org.hito.form.FormOption;
@@ -42,7 +42,7 @@ class DeliveryRegister {
     private final FreeServiceLimit window;
     private final DeliveryFirmOptions choice;
     private final Participation participation;
-    private final MoneyChanges money;
+    private final ClosedYearGuard money;
     private final DirectorMoneyNotifier director;
     private final AnnullableRecordLoader records;
     private final TeamAccess team;
@@ -54,7 +54,7 @@ class DeliveryRegister {
             FreeServiceLimit window,
             DeliveryFirmOptions choice,
             Participation participation,
-            MoneyChanges money,
+            ClosedYearGuard money,
             DirectorMoneyNotifier director,
             AnnullableRecordLoader records,
             TeamAccess team,

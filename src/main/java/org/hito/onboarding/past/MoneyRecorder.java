@@ -10,7 +10,7 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import org.hito.annulment.batch.ImportItem;
 import org.hito.finance.accounting.AccountingReport;
-import org.hito.finance.accounting.LedgerSheets;
+import org.hito.finance.accounting.LedgerSheetImporter;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.ContributionSource;
 import org.hito.finance.contribution.Contributions;
@@ -45,7 +45,7 @@ class MoneyRecorder {
     private final Contributions contributions;
     private final ParticipantRegister actors;
     private final Projects projects;
-    private final LedgerSheets ledger;
+    private final LedgerSheetImporter ledger;
     private final MessageSource texts;
 
     MoneyRecorder(
@@ -53,7 +53,7 @@ class MoneyRecorder {
             Contributions contributions,
             ParticipantRegister actors,
             Projects projects,
-            LedgerSheets ledger,
+            LedgerSheetImporter ledger,
             MessageSource texts) {
         this.commands = commands;
         this.contributions = contributions;
@@ -155,7 +155,7 @@ class MoneyRecorder {
     /** A row that differs from a stored entry is left out, as in an accounting import. */
     void recordEntries(MappedSheet sheet, PastWorkbook workbook, ImportProgress.Task progress) {
         String name = sheet.sheet().name();
-        LedgerSheets.Result result = ledger.record(workbook.initiative().id(), sheet, progress);
+        LedgerSheetImporter.Result result = ledger.record(workbook.initiative().id(), sheet, progress);
         workbook.add(result.items());
         result.remarks().forEach(it -> workbook.findings().remark(it.inSheet(name)));
         for (AccountingReport.ReportedRow row : result.rows()) {

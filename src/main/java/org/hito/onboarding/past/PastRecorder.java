@@ -2,7 +2,7 @@ package org.hito.onboarding.past;
 
 import java.time.LocalDate;
 import java.util.List;
-import org.hito.finance.accounting.LedgerSheets;
+import org.hito.finance.accounting.LedgerSheetImporter;
 import org.hito.initiative.Initiative;
 import org.hito.project.register.Project;
 import org.hito.spreadsheet.mapping.MappedSheet;
@@ -24,7 +24,7 @@ public class PastRecorder {
     private final MeasurementRecorder measurements;
     private final PlanRecorder plans;
     private final MoneyRecorder money;
-    private final LedgerSheets ledger;
+    private final LedgerSheetImporter ledger;
     private final PastWorkbook.Services services;
 
     PastRecorder(
@@ -33,7 +33,7 @@ public class PastRecorder {
             MeasurementRecorder measurements,
             PlanRecorder plans,
             MoneyRecorder money,
-            LedgerSheets ledger,
+            LedgerSheetImporter ledger,
             PastWorkbook.Services services) {
         this.projects = projects;
         this.indicators = indicators;

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.council.condition.ConditionList;
-import org.hito.finance.contribution.Balances;
+import org.hito.finance.contribution.ContributionBalances;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.Contributions;
 import org.hito.finance.contribution.FundedProjectLookup;
@@ -32,7 +32,7 @@ public class ClosureOpenItems {
     private final ObjectProvider<OpenItemsAtClosure> others;
     private final Amounts amounts;
     private final MessageSource messages;
-    private final Balances balances;
+    private final ContributionBalances contributionBalances;
 
     ClosureOpenItems(
             Projects projects,
@@ -42,7 +42,7 @@ public class ClosureOpenItems {
             ObjectProvider<OpenItemsAtClosure> others,
             Amounts amounts,
             MessageSource messages,
-            Balances balances) {
+            ContributionBalances contributionBalances) {
         this.projects = projects;
         this.contributions = contributions;
         this.funded = funded;
@@ -50,13 +50,13 @@ public class ClosureOpenItems {
         this.others = others;
         this.amounts = amounts;
         this.messages = messages;
-        this.balances = balances;
+        this.contributionBalances = contributionBalances;
     }
 
     /** The money received and not spent, one line per contributor, in the current user's language. */
     public List<OpenItem> money(UUID initiative) {
         List<Contribution> all = contributions.of(initiative);
-        Balances.Sheet sheet = balances.of(all);
+        ContributionBalances.Sheet sheet = contributionBalances.of(all);
         return all.stream()
                 .filter(it -> it.cash() && sheet.of(it).left().signum() > 0)
                 .map(it -> OpenItem.of(

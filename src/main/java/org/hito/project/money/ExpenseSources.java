@@ -3,7 +3,7 @@ package org.hito.project.money;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import org.hito.finance.contribution.Balances;
+import org.hito.finance.contribution.ContributionBalances;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.Contributions;
 import org.hito.platform.PageLimit;
@@ -31,19 +31,19 @@ class ExpenseSources {
     private final ProjectList projects;
     private final Amounts amounts;
     private final MessageSource messages;
-    private final Balances balances;
+    private final ContributionBalances contributionBalances;
 
     ExpenseSources(
             Contributions contributions,
             ProjectList projects,
             Amounts amounts,
             MessageSource messages,
-            Balances balances) {
+            ContributionBalances contributionBalances) {
         this.contributions = contributions;
         this.projects = projects;
         this.amounts = amounts;
         this.messages = messages;
-        this.balances = balances;
+        this.contributionBalances = contributionBalances;
     }
 
     /** Operating funds first, then each active project with the contributions that are reserved for it. */
@@ -51,7 +51,7 @@ class ExpenseSources {
         List<Contribution> unspent = contributions.of(initiative).stream()
                 .filter(it -> it.unspent().signum() > 0)
                 .toList();
-        Balances.Sheet sheet = balances.of(unspent);
+        ContributionBalances.Sheet sheet = contributionBalances.of(unspent);
         List<Source> sources = new ArrayList<>();
         unspent.stream().filter(it -> it.project() == null).forEach(it -> sources.add(source(it, sheet, it.purpose())));
         ProjectFilter active = new ProjectFilter(initiative, null, ProjectStatus.ACTIVE, null);
@@ -66,7 +66,7 @@ class ExpenseSources {
         return sources;
     }
 
-    private Source source(Contribution contribution, Balances.Sheet sheet, String purpose) {
+    private Source source(Contribution contribution, ContributionBalances.Sheet sheet, String purpose) {
         String key = contribution.cash() ? "quick.expense.contribution" : "quick.expense.in-kind";
         String balance = amounts.of(sheet.of(contribution).left(), contribution.currency());
         return new Source(

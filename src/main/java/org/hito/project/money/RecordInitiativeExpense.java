@@ -9,7 +9,7 @@ import java.util.UUID;
 import org.hito.command.CommandRoute;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.SpendContribution;
-import org.hito.finance.period.MoneyChanges;
+import org.hito.finance.period.ClosedYearGuard;
 import org.hito.form.FormInvalid;
 import org.hito.form.FormOption;
 import org.hito.form.FormSchema;
@@ -77,7 +77,7 @@ class RecordInitiativeExpense implements FormCommand<Initiative, RecordInitiativ
     private final FormCommands commands;
     private final CommunityCalendar calendar;
     private final MessageSource messages;
-    private final MoneyChanges changes;
+    private final ClosedYearGuard changes;
 
     RecordInitiativeExpense(
             TeamAccess team,
@@ -85,7 +85,7 @@ class RecordInitiativeExpense implements FormCommand<Initiative, RecordInitiativ
             FormCommands commands,
             CommunityCalendar calendar,
             MessageSource messages,
-            MoneyChanges changes) {
+            ClosedYearGuard changes) {
         this.team = team;
         this.sources = sources;
         this.commands = commands;

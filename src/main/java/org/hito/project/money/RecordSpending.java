@@ -10,7 +10,7 @@ import org.hito.command.Target;
 import org.hito.finance.contribution.RejectedMovementLogger;
 import org.hito.finance.ledger.ProjectExpenses;
 import org.hito.finance.ledger.Spending;
-import org.hito.finance.period.MoneyChanges;
+import org.hito.finance.period.ClosedYearGuard;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.BadInput;
 import org.hito.platform.CurrentUser;
@@ -42,7 +42,7 @@ public class RecordSpending implements FormCommand<Project, Spending>, SubjectLo
     private final Projects projects;
     private final ReleasedMoney money;
     private final ExpenseRules rules;
-    private final MoneyChanges changes;
+    private final ClosedYearGuard changes;
     private final RejectedMovementLogger refusals;
     private final ProjectExpenses expenses;
     private final CurrentUser currentUser;
@@ -54,7 +54,7 @@ public class RecordSpending implements FormCommand<Project, Spending>, SubjectLo
             Projects projects,
             ReleasedMoney money,
             ExpenseRules rules,
-            MoneyChanges changes,
+            ClosedYearGuard changes,
             RejectedMovementLogger refusals,
             ProjectExpenses expenses,
             CurrentUser currentUser,

@@ -11,11 +11,11 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.hito.finance.statement.Account;
-import org.hito.finance.statement.Line;
+import org.hito.finance.statement.StatementAccount;
+import org.hito.finance.statement.StatementLine;
 import org.hito.finance.statement.LineKind;
 import org.hito.finance.statement.StatementDifference;
-import org.hito.finance.statement.Total;
+import org.hito.finance.statement.StatementTotal;
 import org.hito.statement.export.StatementTable.Cell;
 import org.hito.statement.export.StatementTable.Link;
 import org.hito.statement.export.StatementText.TableBuilder;
@@ -75,54 +75,54 @@ final class StatementSections {
                 indicators());
     }
 
-    private TableBuilder<Total> totals(String name, List<Total> totals) {
+    private TableBuilder<StatementTotal> totals(String name, List<StatementTotal> totals) {
         return text.table(name, totals)
-                .column("currency", Total::currency)
-                .column("pledged", Total::pledged)
-                .column("outstanding", Total::outstanding)
-                .column("opening", Total::openingBalance)
-                .column("received", Total::received);
+                .column("currency", StatementTotal::currency)
+                .column("pledged", StatementTotal::pledged)
+                .column("outstanding", StatementTotal::outstanding)
+                .column("opening", StatementTotal::openingBalance)
+                .column("received", StatementTotal::received);
     }
 
     private TableBuilder<?> cash() {
         return totals("cash", statement.totals())
-                .column("spent", Total::spent)
-                .column("share", Total::spentByProjects)
-                .column("balance", Total::balance);
+                .column("spent", StatementTotal::spent)
+                .column("share", StatementTotal::spentByProjects)
+                .column("balance", StatementTotal::balance);
     }
 
     private TableBuilder<?> inKind() {
         return totals("in-kind", statement.inKindTotals())
-                .column("used", Total::spent)
-                .column("balance", Total::balance);
+                .column("used", StatementTotal::spent)
+                .column("balance", StatementTotal::balance);
     }
 
     private TableBuilder<?> pledges() {
         return text.table("pledges", statement.contributions())
                 .column("contribution", this::number)
-                .column("purpose", Account::purpose)
+                .column("purpose", StatementAccount::purpose)
                 .column("initiative", it -> labels.get(it.initiative()))
                 .column("project", it -> labels.get(it.project()))
-                .column("in-kind", Account::inKind)
-                .column("date", Account::pledgedOn)
-                .column("until", Account::validUntil)
+                .column("in-kind", StatementAccount::inKind)
+                .column("date", StatementAccount::pledgedOn)
+                .column("until", StatementAccount::validUntil)
                 .column("signed", it -> text.get(it.signed() ? "export.yes" : "export.no"))
                 .column("evidence", it -> evidence(it.evidence()))
-                .column("currency", Account::currency)
-                .column("pledged", Account::pledged);
+                .column("currency", StatementAccount::currency)
+                .column("pledged", StatementAccount::pledged);
     }
 
     /** Each row adds up, whatever the period: the summary's receipts are only those of the period. */
     private TableBuilder<?> fulfilment() {
         return text.table("fulfilment", statement.contributions())
                 .column("contribution", this::number)
-                .column("currency", Account::currency)
+                .column("currency", StatementAccount::currency)
                 .column("agreed", it -> it.pledged().add(it.writtenOff()))
-                .column("written-off", Account::writtenOff)
-                .column("pledged", Account::pledged)
+                .column("written-off", StatementAccount::writtenOff)
+                .column("pledged", StatementAccount::pledged)
                 .column("fulfilled", it -> it.pledged().subtract(it.lapsed()).subtract(it.outstanding()))
-                .column("lapsed", Account::lapsed)
-                .column("outstanding", Account::outstanding);
+                .column("lapsed", StatementAccount::lapsed)
+                .column("outstanding", StatementAccount::outstanding);
     }
 
     /** A contribution that the statement no longer lists has no number, so its purpose names it. */
@@ -147,13 +147,13 @@ final class StatementSections {
                                 .filter(it -> it.inKind() == null)
                                 .toList())
                 .column("contribution", this::number)
-                .column("currency", Account::currency)
-                .column("outstanding", Account::outstanding)
-                .column("opening", Account::openingBalance)
-                .column("received", Account::received)
-                .column("spent", Account::spent)
-                .column("share", Account::spentByProjects)
-                .column("balance", Account::balance);
+                .column("currency", StatementAccount::currency)
+                .column("outstanding", StatementAccount::outstanding)
+                .column("opening", StatementAccount::openingBalance)
+                .column("received", StatementAccount::received)
+                .column("spent", StatementAccount::spent)
+                .column("share", StatementAccount::spentByProjects)
+                .column("balance", StatementAccount::balance);
     }
 
     private TableBuilder<?> receipts() {
@@ -182,12 +182,12 @@ final class StatementSections {
                         it -> it.child().kind() == LineKind.EXPENSE ? it.child().amount() : null);
     }
 
-    private TableBuilder<Nested<Account, Line>> cashLines(String name, LineKind kind) {
+    private TableBuilder<Nested<StatementAccount, StatementLine>> cashLines(String name, LineKind kind) {
         return lines(name, it -> it.parent().inKind() == null && it.child().kind() == kind);
     }
 
-    private TableBuilder<Nested<Account, Line>> lines(String name, Predicate<Nested<Account, Line>> filter) {
-        List<Nested<Account, Line>> rows = nested(statement.contributions(), Account::lines).stream()
+    private TableBuilder<Nested<StatementAccount, StatementLine>> lines(String name, Predicate<Nested<StatementAccount, StatementLine>> filter) {
+        List<Nested<StatementAccount, StatementLine>> rows = nested(statement.contributions(), StatementAccount::lines).stream()
                 .filter(filter)
                 .sorted(Comparator.comparing(it -> it.child().day()))
                 .toList();
@@ -197,23 +197,23 @@ final class StatementSections {
                 .column("concept", it -> concept(it.child()));
     }
 
-    private String concept(Line line) {
-        return line.day().equals(line.entry().day())
-                ? line.entry().concept()
+    private String concept(StatementLine statementLine) {
+        return statementLine.day().equals(statementLine.entry().day())
+                ? statementLine.entry().concept()
                 : text.get(
-                        line.amount().signum() < 0 ? "statement.reversal" : "statement.earlier",
-                        line.entry().concept(),
-                        text.day(line.entry().day()));
+                        statementLine.amount().signum() < 0 ? "statement.reversal" : "statement.earlier",
+                        statementLine.entry().concept(),
+                        text.day(statementLine.entry().day()));
     }
 
-    private TableBuilder<Nested<Account, Line>> withReferences(TableBuilder<Nested<Account, Line>> lines) {
+    private TableBuilder<Nested<StatementAccount, StatementLine>> withReferences(TableBuilder<Nested<StatementAccount, StatementLine>> lines) {
         return withEvidence(lines.column("payee", it -> it.child().entry().payee())
                 .column("contract", it -> it.child().entry().contractNumber())
                 .column("invoice", it -> it.child().entry().invoiceNumber())
                 .column("budget-line", it -> it.child().entry().budgetLine()));
     }
 
-    private TableBuilder<Nested<Account, Line>> withEvidence(TableBuilder<Nested<Account, Line>> lines) {
+    private TableBuilder<Nested<StatementAccount, StatementLine>> withEvidence(TableBuilder<Nested<StatementAccount, StatementLine>> lines) {
         return lines.column("evidence", it -> evidence(it.child().entry().evidence()))
                 .column("currency", it -> it.parent().currency());
     }
@@ -254,8 +254,8 @@ final class StatementSections {
                 .column("target-date", it -> it.child().targetOn());
     }
 
-    private Cell number(Account account) {
-        return link(Objects.requireNonNull(labels.get(account.id())), "/contributions/" + account.id());
+    private Cell number(StatementAccount statementAccount) {
+        return link(Objects.requireNonNull(labels.get(statementAccount.id())), "/contributions/" + statementAccount.id());
     }
 
     private Cell evidence(List<String> ids) {

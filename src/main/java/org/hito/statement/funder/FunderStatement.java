@@ -6,9 +6,9 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.hito.finance.statement.Account;
+import org.hito.finance.statement.StatementAccount;
 import org.hito.finance.statement.StatementDifference;
-import org.hito.finance.statement.Total;
+import org.hito.finance.statement.StatementTotal;
 import org.hito.project.register.Gate;
 import org.hito.results.indicator.IndicatorSubject;
 import org.jspecify.annotations.Nullable;
@@ -29,9 +29,9 @@ public record FunderStatement(
         @Nullable LocalDate from,
         @Nullable LocalDate to,
         String rule,
-        List<Total> totals,
-        List<Total> inKindTotals,
-        List<Account> contributions,
+        List<StatementTotal> totals,
+        List<StatementTotal> inKindTotals,
+        List<StatementAccount> contributions,
         List<FundedProject> projects,
         List<Outcome> initiatives,
         List<Evidence> documents,
@@ -41,7 +41,7 @@ public record FunderStatement(
     /** The initiatives whose money it shows, also as a difference. */
     public List<UUID> coveredInitiatives() {
         return Stream.concat(
-                        contributions.stream().map(Account::initiative),
+                        contributions.stream().map(StatementAccount::initiative),
                         differences.stream().map(StatementDifference::initiative))
                 .distinct()
                 .sorted()

@@ -10,10 +10,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.finance.allocation.AvailableCashRule;
-import org.hito.finance.statement.Account;
-import org.hito.finance.statement.Ledger;
-import org.hito.finance.statement.Ledger.Pledge;
-import org.hito.finance.statement.LedgerQueries;
+import org.hito.finance.statement.StatementAccount;
+import org.hito.finance.statement.StatementLedger;
+import org.hito.finance.statement.StatementLedger.Pledge;
+import org.hito.finance.statement.StatementQueries;
 import org.hito.finance.statement.StatementDifferences;
 import org.hito.finance.statement.StatementScope;
 import org.hito.initiative.InitiativeAccess;
@@ -38,7 +38,7 @@ public class FunderStatements {
     private static final int MAX_CONTRIBUTIONS = 500;
 
     private final Funders funders;
-    private final LedgerQueries queries;
+    private final StatementQueries queries;
     private final InitiativeOutcomes outcomes;
     private final InitiativeAccess access;
     private final Projects projects;
@@ -48,7 +48,7 @@ public class FunderStatements {
 
     FunderStatements(
             Funders funders,
-            LedgerQueries queries,
+            StatementQueries queries,
             InitiativeOutcomes outcomes,
             InitiativeAccess access,
             Projects projects,
@@ -82,18 +82,18 @@ public class FunderStatements {
     public FunderStatement of(Funder funder, StatementScope scope, @Nullable Integer number) {
         validate(scope);
         List<Pledge> pledges = readablePledges(funder, scope);
-        Ledger ledger = queries.ledger(pledges, ids(pledges, Pledge::project));
-        List<Account> accounts = ledger.accounts(pledges, scope);
+        StatementLedger statementLedger = queries.ledger(pledges, ids(pledges, Pledge::project));
+        List<StatementAccount> accounts = statementLedger.accounts(pledges, scope);
         return new FunderStatement(
                 funder,
                 scope.from(),
                 scope.to(),
                 AvailableCashRule.NAME,
-                Ledger.totals(accounts.stream().filter(it -> it.inKind() == null)),
-                Ledger.totals(accounts.stream().filter(it -> it.inKind() != null)),
+                StatementLedger.totals(accounts.stream().filter(it -> it.inKind() == null)),
+                StatementLedger.totals(accounts.stream().filter(it -> it.inKind() != null)),
                 accounts,
-                fundedProjects(ids(accounts, Account::project), ledger, scope),
-                outcomes.of(ids(accounts, Account::initiative), scope),
+                fundedProjects(ids(accounts, StatementAccount::project), statementLedger, scope),
+                outcomes.of(ids(accounts, StatementAccount::initiative), scope),
                 sources.documents(accounts.stream().flatMap(FunderStatements::evidence)),
                 differences.toReport(funder.id(), scope),
                 number);
@@ -123,7 +123,7 @@ public class FunderStatements {
         return pledges;
     }
 
-    private List<FundedProject> fundedProjects(Set<UUID> ids, Ledger ledger, StatementScope scope) {
+    private List<FundedProject> fundedProjects(Set<UUID> ids, StatementLedger statementLedger, StatementScope scope) {
         if (ids.isEmpty()) {
             return List.of();
         }
@@ -140,14 +140,14 @@ public class FunderStatements {
                         releases.getOrDefault(project.id(), List.of()).stream()
                                 .filter(it -> scope.reaches(it.day()))
                                 .toList(),
-                        ledger.sharedExpenses(project.id(), scope),
-                        ledger.unfunded(project.id(), scope)))
+                        statementLedger.sharedExpenses(project.id(), scope),
+                        statementLedger.unfunded(project.id(), scope)))
                 .toList();
     }
 
-    private static Stream<String> evidence(Account account) {
+    private static Stream<String> evidence(StatementAccount statementAccount) {
         return Stream.concat(
-                account.evidence().stream(), account.lines().stream().flatMap(it -> it.entry().evidence().stream()));
+                statementAccount.evidence().stream(), statementAccount.lines().stream().flatMap(it -> it.entry().evidence().stream()));
     }
 
     private static <T> Set<UUID> ids(List<T> rows, Function<T, @Nullable UUID> id) {

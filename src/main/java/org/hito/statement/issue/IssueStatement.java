@@ -10,7 +10,7 @@ import org.hito.command.Target;
 import org.hito.finance.statement.IssuedStatement;
 import org.hito.finance.statement.IssuedStatements;
 import org.hito.finance.statement.IssuedStatements.Draft;
-import org.hito.finance.statement.StatementIssuers;
+import org.hito.finance.statement.StatementPermissions;
 import org.hito.finance.statement.StatementNotifications;
 import org.hito.finance.statement.StatementScope;
 import org.hito.platform.CommunityCalendar;
@@ -35,7 +35,7 @@ class IssueStatement implements InputCommand<Funder, StatementScope, IssuedState
     private final FunderStatements statements;
     private final StatementFiles files;
     private final IssuedStatements issued;
-    private final StatementIssuers issuers;
+    private final StatementPermissions issuers;
     private final StatementNotifications notifications;
     private final CommunityCalendar calendar;
 
@@ -43,7 +43,7 @@ class IssueStatement implements InputCommand<Funder, StatementScope, IssuedState
             FunderStatements statements,
             StatementFiles files,
             IssuedStatements issued,
-            StatementIssuers issuers,
+            StatementPermissions issuers,
             StatementNotifications notifications,
             CommunityCalendar calendar) {
         this.statements = statements;

@@ -8,9 +8,9 @@ import java.util.function.Predicate;
 import org.hito.annulment.Annulments;
 import org.hito.audit.AuditedValue;
 import org.hito.audit.HistoryEntry;
-import org.hito.finance.statement.Account;
-import org.hito.finance.statement.Entry;
-import org.hito.finance.statement.Line;
+import org.hito.finance.statement.StatementAccount;
+import org.hito.finance.statement.StatementEntry;
+import org.hito.finance.statement.StatementLine;
 import org.hito.finance.statement.LineKind;
 import org.hito.statement.funder.FunderStatement;
 import org.jspecify.annotations.Nullable;
@@ -43,14 +43,14 @@ final class Disclosure {
         this.isFunder = isFunder;
         lastDay = statement.to();
         statement.projects().forEach(it -> projects.add(it.id().toString()));
-        for (Account account : statement.contributions()) {
-            contributions.add(account.id().toString());
-            for (Line line : account.lines()) {
-                if (line.kind() == LineKind.PROJECT_SHARE) {
-                    Entry expense = line.entry();
+        for (StatementAccount statementAccount : statement.contributions()) {
+            contributions.add(statementAccount.id().toString());
+            for (StatementLine statementLine : statementAccount.lines()) {
+                if (statementLine.kind() == LineKind.PROJECT_SHARE) {
+                    StatementEntry expense = statementLine.entry();
                     expenseIds.add(expense.id().toString());
                     expenseKeys.add(new ExpenseKey(
-                            String.valueOf(account.project()),
+                            String.valueOf(statementAccount.project()),
                             expense.day().toString(),
                             expense.concept(),
                             expense.amount().doubleValue()));

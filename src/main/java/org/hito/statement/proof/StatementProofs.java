@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.hito.assurance.proof.Excerpt;
 import org.hito.assurance.proof.Proofs;
-import org.hito.finance.statement.Account;
+import org.hito.finance.statement.StatementAccount;
 import org.hito.finance.statement.StatementScope;
 import org.hito.organisation.register.Organisations;
 import org.hito.platform.Ids;
@@ -52,7 +52,7 @@ public class StatementProofs {
                         json.writeValueAsBytes(statement),
                         "statement.pdf",
                         files.pdf(statement, scope))),
-                statement.contributions().stream().map(Account::initiative).toList(),
+                statement.contributions().stream().map(StatementAccount::initiative).toList(),
                 disclosure::includes,
                 Disclosure.COMPARISONS,
                 disclosure::dependsOn,

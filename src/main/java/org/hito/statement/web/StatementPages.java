@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.finance.statement.IssuedStatement;
 import org.hito.finance.statement.IssuedStatements;
-import org.hito.finance.statement.StatementIssuers;
+import org.hito.finance.statement.StatementPermissions;
 import org.hito.finance.statement.StatementScope;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
@@ -37,7 +37,7 @@ class StatementPages {
     private final InitiativeAccess access;
     private final InitiativeFrames frames;
     private final IssuedStatements issued;
-    private final StatementIssuers issuers;
+    private final StatementPermissions issuers;
     private final People people;
 
     StatementPages(
@@ -47,7 +47,7 @@ class StatementPages {
             InitiativeAccess access,
             InitiativeFrames frames,
             IssuedStatements issued,
-            StatementIssuers issuers,
+            StatementPermissions issuers,
             People people) {
         this.funders = funders;
         this.statements = statements;

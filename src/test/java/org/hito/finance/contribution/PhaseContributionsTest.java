@@ -48,7 +48,7 @@ class PhaseContributionsTest {
     ParticipantRegister register;
 
     @Autowired
-    MoveContribution movements;
+    MovementRecorder movements;
 
     @Autowired
     MockMvc mvc;

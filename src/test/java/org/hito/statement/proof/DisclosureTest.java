@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.audit.HistoryEntry;
-import org.hito.finance.statement.Account;
-import org.hito.finance.statement.Entry;
-import org.hito.finance.statement.Line;
+import org.hito.finance.statement.StatementAccount;
+import org.hito.finance.statement.StatementEntry;
+import org.hito.finance.statement.StatementLine;
 import org.hito.finance.statement.LineKind;
 import org.hito.statement.funder.FunderStatement;
 import org.junit.jupiter.api.Test;
@@ -49,12 +49,12 @@ class DisclosureTest {
     }
 
     private static boolean includes(String event, Map<String, Object> data) {
-        Line share = new Line(
+        StatementLine share = new StatementLine(
                 LineKind.PROJECT_SHARE,
                 DAY,
                 ONE,
-                new Entry(EXPENSE, DAY, TEN, "Ensayos", null, null, null, null, List.of()));
-        Account account = new Account(
+                new StatementEntry(EXPENSE, DAY, TEN, "Ensayos", null, null, null, null, List.of()));
+        StatementAccount statementAccount = new StatementAccount(
                 PLEDGE,
                 UUID.randomUUID(),
                 PROJECT,
@@ -82,7 +82,7 @@ class DisclosureTest {
                 "",
                 List.of(),
                 List.of(),
-                List.of(account),
+                List.of(statementAccount),
                 List.of(),
                 List.of(),
                 List.of(),

@@ -67,8 +67,8 @@ class ContributionApi {
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {
-        UUID actor = organisations.get(Ids.of(id, "problem.actor-not-found")).id();
-        return page(new ContributionList.Filter(null, null, actor, null, null), after, PageLimit.of(limit));
+        UUID organisationId = organisations.get(Ids.of(id, "problem.actor-not-found")).id();
+        return page(new ContributionList.Filter(null, null, organisationId, null, null), after, PageLimit.of(limit));
     }
 
     private PageOf<ContributionJson> page(ContributionList.Filter filter, @Nullable String after, int limit) {

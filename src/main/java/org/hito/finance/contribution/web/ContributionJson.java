@@ -5,7 +5,7 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
-import org.hito.finance.contribution.Balances;
+import org.hito.finance.contribution.ContributionBalances;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.ContributionSource;
 import org.hito.finance.contribution.ContributionStatus;
@@ -124,7 +124,7 @@ public record ContributionJson(
             Contribution it,
             String initiativeName,
             @Nullable String projectName,
-            Balances.Balance balance,
+            ContributionBalances.Balance balance,
             LocalDate today,
             @Nullable ClosureOutcome settled,
             @Nullable ClosureOutcome leftOver,

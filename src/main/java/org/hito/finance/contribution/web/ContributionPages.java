@@ -51,28 +51,28 @@ class ContributionPages {
     @GetMapping
     String contribution(@PathVariable String id, Model model) {
         Contribution contribution = views.readable(id);
-        ContributionJson told = views.view(contribution);
+        ContributionJson contributionJson = views.view(contribution);
         List<String> files =
-                Stream.concat(told.evidence().stream(), contributionFiles(told)).toList();
+                Stream.concat(contributionJson.evidence().stream(), contributionFiles(contributionJson)).toList();
         Map<String, String> names = documents.views(contribution.initiative(), files).stream()
                 .collect(Collectors.toMap(it -> it.id().toString(), DocumentView::name));
-        model.addAttribute("told", told);
+        model.addAttribute("told", contributionJson);
         model.addAttribute("files", names);
         model.addAttribute(
                 "annulment",
-                told.annulled() ? annulments.find(Contribution.TYPE, told.id()).orElse(null) : null);
+                contributionJson.annulled() ? annulments.find(Contribution.TYPE, contributionJson.id()).orElse(null) : null);
         model.addAttribute("withdrawn", contribution.withdrawn() || contribution.annulled());
         model.addAttribute(
                 "mayCorrect",
-                !told.annulled() && team.permission(contribution.initiative()).isGranted());
+                !contributionJson.annulled() && team.permission(contribution.initiative()).isGranted());
         model.addAttribute("stopped", projects.frozen(contribution).orElse(null));
-        movements(told).addTo(model);
+        movements(contributionJson).addTo(model);
         return "finance/contribution";
     }
 
-    private RecordList<MovementJson> movements(ContributionJson told) {
+    private RecordList<MovementJson> movements(ContributionJson contributionJson) {
         RecordList<MovementJson> list =
-                lists.of("movements", Objects.requireNonNullElse(told.movements(), List.<MovementJson>of()));
+                lists.of("movements", Objects.requireNonNullElse(contributionJson.movements(), List.<MovementJson>of()));
         list.date("date", MovementJson::day).filter();
         list.text("description", MovementJson::concept)
                 .title()
@@ -81,11 +81,11 @@ class ContributionPages {
                 .link(it -> "/movements/" + it.id())
                 .drawnBy("finance/contribution :: details");
         list.text("payee", MovementJson::payee).searched().exportOnly();
-        list.money("received", it -> it.kind() == Movement.Kind.RECEIVED ? it.amount() : null, it -> told.currency())
+        list.money("received", it -> it.kind() == Movement.Kind.RECEIVED ? it.amount() : null, it -> contributionJson.currency())
                 .total();
-        list.money("spent", it -> it.kind() == Movement.Kind.SPENT ? it.amount() : null, it -> told.currency())
+        list.money("spent", it -> it.kind() == Movement.Kind.SPENT ? it.amount() : null, it -> contributionJson.currency())
                 .total();
-        list.text("currency", it -> told.currency()).exportOnly();
+        list.text("currency", it -> contributionJson.currency()).exportOnly();
         list.text("contractNumber", MovementJson::contractNumber).searched().exportOnly();
         list.text("invoiceNumber", MovementJson::invoiceNumber).searched().exportOnly();
         list.text("budgetLine", MovementJson::budgetLine).searched().exportOnly();
@@ -97,8 +97,8 @@ class ContributionPages {
         return list.empty("funding.movements.none");
     }
 
-    private static Stream<String> contributionFiles(ContributionJson told) {
-        List<ContributionJson.MovementJson> movements = told.movements();
+    private static Stream<String> contributionFiles(ContributionJson contributionJson) {
+        List<ContributionJson.MovementJson> movements = contributionJson.movements();
         return movements == null ? Stream.empty() : movements.stream().flatMap(it -> it.evidence().stream());
     }
 }

@@ -9,7 +9,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.command.ApiView;
 import org.hito.command.Commands;
-import org.hito.finance.contribution.Balances;
+import org.hito.finance.contribution.ContributionBalances;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.ContributionList;
 import org.hito.finance.contribution.Contributions;
@@ -42,7 +42,7 @@ public class ContributionViews implements ApiView<Contribution, ContributionJson
     private final People people;
     private final CommunityCalendar calendar;
     private final Commands commands;
-    private final Balances balances;
+    private final ContributionBalances contributionBalances;
     private final PledgeChanges changes;
 
     ContributionViews(
@@ -54,7 +54,7 @@ public class ContributionViews implements ApiView<Contribution, ContributionJson
             People people,
             CommunityCalendar calendar,
             Commands commands,
-            Balances balances,
+            ContributionBalances contributionBalances,
             PledgeChanges changes) {
         this.list = list;
         this.contributions = contributions;
@@ -64,7 +64,7 @@ public class ContributionViews implements ApiView<Contribution, ContributionJson
         this.people = people;
         this.calendar = calendar;
         this.commands = commands;
-        this.balances = balances;
+        this.contributionBalances = contributionBalances;
         this.changes = changes;
     }
 
@@ -88,7 +88,7 @@ public class ContributionViews implements ApiView<Contribution, ContributionJson
                 it,
                 initiatives.get(it.initiative()).name(),
                 it.project() == null ? null : projectNames(List.of(it)).get(it.project()),
-                balances.of(it),
+                contributionBalances.of(it),
                 calendar.today(),
                 settled(it),
                 leftOver(it),
@@ -101,7 +101,7 @@ public class ContributionViews implements ApiView<Contribution, ContributionJson
         Map<UUID, String> names =
                 initiatives.names(all.stream().map(Contribution::initiative).collect(Collectors.toSet()));
         Map<UUID, String> projectNames = projectNames(all);
-        Balances.Sheet sheet = balances.of(all);
+        ContributionBalances.Sheet sheet = contributionBalances.of(all);
         return all.stream()
                 .map(it -> ContributionJson.of(
                         it,

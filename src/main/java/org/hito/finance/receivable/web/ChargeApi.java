@@ -3,7 +3,7 @@ package org.hito.finance.receivable.web;
 import io.swagger.v3.oas.annotations.Operation;
 import java.util.Optional;
 import java.util.Set;
-import org.hito.finance.receivable.ChargeList;
+import org.hito.finance.receivable.ChargeReader;
 import org.hito.finance.receivable.ChargeStatus;
 import org.hito.platform.EnumParser;
 import org.hito.platform.Ids;
@@ -21,10 +21,10 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/charges")
 class ChargeApi {
 
-    private final ChargeList charges;
+    private final ChargeReader charges;
     private final ChargeViews views;
 
-    ChargeApi(ChargeList charges, ChargeViews views) {
+    ChargeApi(ChargeReader charges, ChargeViews views) {
         this.charges = charges;
         this.views = views;
     }
@@ -44,7 +44,7 @@ class ChargeApi {
         return of.isEmpty() || by.isEmpty()
                 ? PageOf.empty()
                 : charges.page(
-                                new ChargeList.Filter(
+                                new ChargeReader.Filter(
                                         of.get().id(), by.get().id(), now == null ? Set.of() : Set.of(now)),
                                 after,
                                 rows)

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import org.hito.document.DocumentView;
 import org.hito.document.Documents;
 import org.hito.finance.receivable.Charge;
-import org.hito.finance.receivable.ChargeList;
+import org.hito.finance.receivable.ChargeReader;
 import org.hito.finance.receivable.ChargeStatus;
 import org.hito.initiative.ClosureOutcomes;
 import org.hito.initiative.Initiative;
@@ -34,7 +34,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 @RequestMapping("/charges")
 class ChargePages {
 
-    private final ChargeList charges;
+    private final ChargeReader charges;
     private final ChargeViews views;
     private final InitiativeAccess access;
     private final Documents documents;
@@ -44,7 +44,7 @@ class ChargePages {
     private final Lists lists;
 
     ChargePages(
-            ChargeList charges,
+            ChargeReader charges,
             ChargeViews views,
             InitiativeAccess access,
             Documents documents,
@@ -68,7 +68,7 @@ class ChargePages {
                 .filter(it -> !it.isEmpty())
                 .map(Ids::ofInitiative)
                 .orElse(null);
-        ChargeList.Filter filter = new ChargeList.Filter(of, null, Set.of());
+        ChargeReader.Filter filter = new ChargeReader.Filter(of, null, Set.of());
         Initiative selected = of == null ? null : access.atWork(of);
         model.addAttribute("initiative", selected == null ? null : frames.of(selected));
         RecordList<Charge> list = lists.of("charges", charges.source(filter));
@@ -110,13 +110,13 @@ class ChargePages {
     @GetMapping("/{id}")
     String charge(@PathVariable String id, Model model) {
         Charge charge = views.seen(id);
-        ChargeJson told = views.view(charge);
+        ChargeJson chargeJson = views.view(charge);
         List<String> files = charges.payments(charge).stream()
                 .flatMap(it -> it.evidence().stream())
                 .toList();
         Map<String, String> names = documents.views(charge.initiative(), files).stream()
                 .collect(Collectors.toMap(it -> it.id().toString(), DocumentView::name));
-        model.addAttribute("told", told);
+        model.addAttribute("told", chargeJson);
         model.addAttribute("files", names);
         model.addAttribute("annulled", charges.annulledPayments(charge));
         model.addAttribute(

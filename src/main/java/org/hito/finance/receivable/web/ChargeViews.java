@@ -10,7 +10,7 @@ import org.hito.command.ApiView;
 import org.hito.command.Commands;
 import org.hito.finance.receivable.Charge;
 import org.hito.finance.receivable.ChargeChange;
-import org.hito.finance.receivable.ChargeList;
+import org.hito.finance.receivable.ChargeReader;
 import org.hito.finance.receivable.ChargeReminders;
 import org.hito.finance.receivable.Payment;
 import org.hito.finance.receivable.web.ChargeJson.ChangeJson;
@@ -24,12 +24,12 @@ import org.springframework.stereotype.Component;
 @Component
 class ChargeViews implements ApiView<Charge, ChargeJson> {
 
-    private final ChargeList charges;
+    private final ChargeReader charges;
     private final ChargeReminders reminders;
     private final People people;
     private final Commands commands;
 
-    ChargeViews(ChargeList charges, ChargeReminders reminders, People people, Commands commands) {
+    ChargeViews(ChargeReader charges, ChargeReminders reminders, People people, Commands commands) {
         this.charges = charges;
         this.reminders = reminders;
         this.people = people;

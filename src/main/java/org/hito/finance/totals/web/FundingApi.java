@@ -9,10 +9,10 @@ import java.util.stream.Collectors;
 import org.hito.finance.contribution.ResourcePlan;
 import org.hito.finance.contribution.web.ContributionJson;
 import org.hito.finance.contribution.web.ContributionViews;
-import org.hito.finance.receivable.ChargeList;
-import org.hito.finance.receivable.Earned;
+import org.hito.finance.receivable.ChargeReader;
+import org.hito.finance.receivable.ServiceIncome;
 import org.hito.finance.totals.BudgetLineTotal;
-import org.hito.finance.totals.Coverage;
+import org.hito.finance.totals.FundingCoverage;
 import org.hito.finance.totals.CurrencyTotals;
 import org.hito.finance.totals.Funding;
 import org.hito.finance.totals.FundingOfInitiative;
@@ -32,14 +32,14 @@ class FundingApi {
     private final FundingOfInitiative funding;
     private final InitiativeAccess access;
     private final ContributionViews views;
-    private final ChargeList services;
+    private final ChargeReader services;
     private final FundingPeriods periods;
 
     FundingApi(
             FundingOfInitiative funding,
             InitiativeAccess access,
             ContributionViews views,
-            ChargeList services,
+            ChargeReader services,
             FundingPeriods periods) {
         this.funding = funding;
         this.access = access;
@@ -57,11 +57,11 @@ class FundingApi {
      */
     record FundingJson(
             @Nullable ResourcePlan plan,
-            @Nullable Coverage coverage,
+            @Nullable FundingCoverage coverage,
             List<Funding.BySource> sources,
             List<ContributionJson> contributions,
             List<ContributionJson> late,
-            List<Earned> services,
+            List<ServiceIncome> services,
             Map<String, BigDecimal> overdue) {}
 
     @GetMapping("/api/initiatives/{id}/funding")

@@ -3,7 +3,7 @@ package org.hito.finance.totals.web;
 import java.util.List;
 import org.hito.finance.contribution.web.ContributionJson;
 import org.hito.finance.contribution.web.ContributionViews;
-import org.hito.finance.receivable.ChargeList;
+import org.hito.finance.receivable.ChargeReader;
 import org.hito.finance.totals.Funding;
 import org.hito.finance.totals.FundingOfInitiative;
 import org.hito.initiative.Initiative;
@@ -27,7 +27,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 class FundingPages {
 
     private final FundingOfInitiative funding;
-    private final ChargeList services;
+    private final ChargeReader services;
     private final ContributionViews views;
     private final InitiativeAccess access;
     private final TeamAccess team;
@@ -37,7 +37,7 @@ class FundingPages {
 
     FundingPages(
             FundingOfInitiative funding,
-            ChargeList services,
+            ChargeReader services,
             ContributionViews views,
             InitiativeAccess access,
             TeamAccess team,

@@ -44,11 +44,11 @@ class FundingPeriodSection {
     }
 
     /** The page leads with the current year, and with all years once the initiative has ended. */
-    void addTo(Model model, Initiative initiative, @Nullable String asked) {
+    void addTo(Model model, Initiative initiative, @Nullable String requestedYear) {
         int current = calendar.today().getYear();
         Integer year = null;
-        if (asked == null ? initiative.status().open() : !asked.equals(ALL_YEARS)) {
-            year = asked == null ? current : parseYear(asked);
+        if (requestedYear == null ? initiative.status().open() : !requestedYear.equals(ALL_YEARS)) {
+            year = requestedYear == null ? current : parseYear(requestedYear);
         }
         FundingPeriod period = periods.of(initiative.id(), year);
         SortedSet<Integer> years = new TreeSet<>(period.years());

@@ -13,11 +13,11 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.hito.finance.ledger.LedgerEntry;
 import org.hito.finance.ledger.Movement;
-import org.hito.finance.statement.Ledger.Pledge;
+import org.hito.finance.statement.StatementLedger.Pledge;
 import org.junit.jupiter.api.Test;
 
 /** Generated histories in which three funders each contribute to two projects. */
-class LedgerTest {
+class StatementLedgerTest {
 
     private static final LocalDate START = LocalDate.of(2027, 1, 1);
     private static final List<UUID> PROJECTS = List.of(new UUID(1, 0), new UUID(1, 1));
@@ -31,7 +31,7 @@ class LedgerTest {
     void theStatementsAddUpToTheLedger() {
         for (int seed = 0; seed < HISTORIES; seed++) {
             History history = new History(seed, DAYS);
-            List<Account> accounts = history.ledger.accounts(PLEDGES, ALL);
+            List<StatementAccount> accounts = history.statementLedger.accounts(PLEDGES, ALL);
             for (int project = 0; project < 2; project++) {
                 long cash = 0;
                 long charged = 0;
@@ -44,7 +44,7 @@ class LedgerTest {
                     charged += share;
                 }
                 assertThat(charged).as("seed %d", seed).isEqualTo(Math.min(cash, history.shared[project]));
-                assertThat(history.units(history.ledger.unfunded(PROJECTS.get(project), ALL)))
+                assertThat(history.units(history.statementLedger.unfunded(PROJECTS.get(project), ALL)))
                         .isEqualTo(history.shared[project] - charged);
             }
         }
@@ -54,18 +54,18 @@ class LedgerTest {
     void adjacentPeriodsAddUpAndLaterEntriesLeaveTheFirstUnchanged() {
         for (int seed = 0; seed < HISTORIES; seed++) {
             int days = 1 + seed % (DAYS - 1);
-            Ledger ledger = new History(seed, DAYS).ledger;
-            List<Account> first = ledger.accounts(PLEDGES, period(null, START.plusDays(days - 1)));
-            List<Account> second = ledger.accounts(PLEDGES, period(START.plusDays(days), null));
-            List<Account> whole = ledger.accounts(PLEDGES, ALL);
+            StatementLedger statementLedger = new History(seed, DAYS).statementLedger;
+            List<StatementAccount> first = statementLedger.accounts(PLEDGES, period(null, START.plusDays(days - 1)));
+            List<StatementAccount> second = statementLedger.accounts(PLEDGES, period(START.plusDays(days), null));
+            List<StatementAccount> whole = statementLedger.accounts(PLEDGES, ALL);
 
-            assertThat(first).as("seed %d", seed).isEqualTo(new History(seed, days).ledger.accounts(PLEDGES, ALL));
+            assertThat(first).as("seed %d", seed).isEqualTo(new History(seed, days).statementLedger.accounts(PLEDGES, ALL));
             for (int i = 0; i < PLEDGES.size(); i++) {
                 assertThat(second.get(i).openingBalance())
                         .isEqualTo(first.get(i).balance());
                 assertThat(second.get(i).balance()).isEqualTo(whole.get(i).balance());
-                for (var amount : List.<Function<Account, BigDecimal>>of(
-                        Account::received, Account::spent, Account::spentByProjects)) {
+                for (var amount : List.<Function<StatementAccount, BigDecimal>>of(
+                        StatementAccount::received, StatementAccount::spent, StatementAccount::spentByProjects)) {
                     assertThat(amount.apply(first.get(i)).add(amount.apply(second.get(i))))
                             .isEqualByComparingTo(amount.apply(whole.get(i)));
                 }
@@ -75,12 +75,12 @@ class LedgerTest {
 
     @Test
     void aPledgeCountsFromItsDayUntilItIsWithdrawn() {
-        Ledger ledger = new Ledger(List.of());
+        StatementLedger statementLedger = new StatementLedger(List.of());
         List<Pledge> withdrawn = List.of(pledge(0, START.plusDays(1)));
 
-        assertThat(ledger.accounts(withdrawn, period(null, START.minusDays(1)))).isEmpty();
-        assertThat(ledger.accounts(withdrawn, period(null, START))).hasSize(1);
-        assertThat(ledger.accounts(withdrawn, period(null, START.plusDays(1)))).isEmpty();
+        assertThat(statementLedger.accounts(withdrawn, period(null, START.minusDays(1)))).isEmpty();
+        assertThat(statementLedger.accounts(withdrawn, period(null, START))).hasSize(1);
+        assertThat(statementLedger.accounts(withdrawn, period(null, START.plusDays(1)))).isEmpty();
     }
 
     private static Pledge pledge(int number, LocalDate withdrawn) {
@@ -111,7 +111,7 @@ class LedgerTest {
         final long[] cash = new long[PLEDGES.size()];
         final long[] shared = new long[PROJECTS.size()];
         final int scale;
-        final Ledger ledger;
+        final StatementLedger statementLedger;
 
         History(int seed, int days) {
             Random random = new Random(seed);
@@ -131,7 +131,7 @@ class LedgerTest {
                     entries.add(entry(step, pledge.project(), pledge.id(), change));
                 }
             }
-            ledger = new Ledger(entries);
+            statementLedger = new StatementLedger(entries);
         }
 
         long units(BigDecimal amount) {

@@ -26,7 +26,7 @@ import org.springframework.util.MultiValueMap;
  * Computes the accounts and balances of a funder's statement from receipts and expenses, dividing shared project expenses
  * among the funders. It reads no database.
  */
-public final class Ledger {
+public final class StatementLedger {
 
     /** @param endedOn the last day of its project or its initiative, or null */
     public record Pledge(
@@ -47,49 +47,49 @@ public final class Ledger {
 
     public record WriteOff(LocalDate day, BigDecimal amount) {}
 
-    private final MultiValueMap<UUID, Line> linesByContribution = new LinkedMultiValueMap<>();
-    private final MultiValueMap<UUID, Entry> expensesByProject = new LinkedMultiValueMap<>();
+    private final MultiValueMap<UUID, StatementLine> linesByContribution = new LinkedMultiValueMap<>();
+    private final MultiValueMap<UUID, StatementEntry> expensesByProject = new LinkedMultiValueMap<>();
     private final Map<UUID, List<Share>> sharesByProject;
 
     /** @param entries in the order in which the lines of one day are listed. They include those of every funder of the projects */
-    Ledger(List<LedgerEntry> entries) {
-        Map<UUID, Entry> shared = new HashMap<>();
+    StatementLedger(List<LedgerEntry> entries) {
+        Map<UUID, StatementEntry> shared = new HashMap<>();
         for (LedgerEntry it : entries) {
-            Entry entry = Entry.of(it);
+            StatementEntry statementEntry = StatementEntry.of(it);
             if (it.contribution() == null) {
-                expensesByProject.add(Objects.requireNonNull(it.project()), entry);
-                shared.put(it.id(), entry);
+                expensesByProject.add(Objects.requireNonNull(it.project()), statementEntry);
+                shared.put(it.id(), statementEntry);
             } else {
                 LineKind kind = it.receipt() ? LineKind.RECEIPT : LineKind.EXPENSE;
-                linesByContribution.add(it.contribution(), new Line(kind, it.day(), it.amount(), entry));
+                linesByContribution.add(it.contribution(), new StatementLine(kind, it.day(), it.amount(), statementEntry));
             }
         }
         sharesByProject = SharedExpenses.divide(entries);
         sharesByProject.values().stream().flatMap(List::stream).forEach(share -> {
-            Entry expense = Objects.requireNonNull(shared.get(share.expense()));
+            StatementEntry expense = Objects.requireNonNull(shared.get(share.expense()));
             linesByContribution.add(
                     share.contribution(),
-                    new Line(LineKind.PROJECT_SHARE, share.day(), NormalisedNumbers.number(share.amount()), expense));
+                    new StatementLine(LineKind.PROJECT_SHARE, share.day(), NormalisedNumbers.number(share.amount()), expense));
         });
     }
 
     /** The accounts of the pledges that were made, and not withdrawn, by the end of the period. */
-    public List<Account> accounts(List<Pledge> pledges, StatementScope scope) {
+    public List<StatementAccount> accounts(List<Pledge> pledges, StatementScope scope) {
         return pledges.stream()
                 .filter(it -> it.withdrawnOn() == null || !scope.reaches(it.withdrawnOn()))
                 .flatMap(it -> account(it, scope).stream())
                 .toList();
     }
 
-    private Optional<Account> account(Pledge pledge, StatementScope scope) {
-        List<Line> toDate = linesByContribution.getOrDefault(pledge.id(), List.of()).stream()
+    private Optional<StatementAccount> account(Pledge pledge, StatementScope scope) {
+        List<StatementLine> toDate = linesByContribution.getOrDefault(pledge.id(), List.of()).stream()
                 .filter(it -> scope.reaches(it.day()))
-                .sorted(Comparator.comparing(Line::day))
+                .sorted(Comparator.comparing(StatementLine::day))
                 .toList();
         if (toDate.isEmpty() && !scope.reaches(pledge.pledgedOn())) {
             return Optional.empty();
         }
-        List<Line> lines =
+        List<StatementLine> lines =
                 toDate.stream().filter(it -> scope.contains(it.day())).toList();
         BigDecimal writtenOff = sum(pledge.writeOffs().stream()
                 .filter(it -> scope.reaches(it.day()))
@@ -98,7 +98,7 @@ public final class Ledger {
         BigDecimal unreceived = NormalisedNumbers.number(
                 pledged.subtract(sum(toDate, LineKind.RECEIPT)).max(BigDecimal.ZERO));
         boolean lapsed = pledge.endedOn() != null && scope.reaches(pledge.endedOn());
-        return Optional.of(new Account(
+        return Optional.of(new StatementAccount(
                 pledge.id(),
                 pledge.initiative(),
                 pledge.project(),
@@ -122,45 +122,45 @@ public final class Ledger {
     }
 
     public BigDecimal sharedExpenses(UUID project, StatementScope scope) {
-        return sum(expenses(project).filter(it -> scope.contains(it.day())).map(Entry::amount));
+        return sum(expenses(project).filter(it -> scope.contains(it.day())).map(StatementEntry::amount));
     }
 
     public BigDecimal unfunded(UUID project, StatementScope scope) {
         return sum(Stream.concat(
-                expenses(project).filter(it -> scope.reaches(it.day())).map(Entry::amount),
+                expenses(project).filter(it -> scope.reaches(it.day())).map(StatementEntry::amount),
                 sharesByProject.getOrDefault(project, List.of()).stream()
                         .filter(it -> scope.reaches(it.day()))
                         .map(it -> it.amount().negate())));
     }
 
-    public static List<Total> totals(Stream<Account> accounts) {
-        List<Total> totals = new ArrayList<>();
-        accounts.collect(Collectors.groupingBy(Account::currency, TreeMap::new, Collectors.toList()))
-                .forEach((currency, same) -> totals.add(new Total(
+    public static List<StatementTotal> totals(Stream<StatementAccount> accounts) {
+        List<StatementTotal> totals = new ArrayList<>();
+        accounts.collect(Collectors.groupingBy(StatementAccount::currency, TreeMap::new, Collectors.toList()))
+                .forEach((currency, same) -> totals.add(new StatementTotal(
                         currency,
-                        sum(same.stream().map(Account::pledged)),
-                        sum(same.stream().map(Account::writtenOff)),
-                        sum(same.stream().map(Account::lapsed)),
-                        sum(same.stream().map(Account::outstanding)),
-                        sum(same.stream().map(Account::openingBalance)),
-                        sum(same.stream().map(Account::received)),
-                        sum(same.stream().map(Account::spent)),
-                        sum(same.stream().map(Account::spentByProjects)),
-                        sum(same.stream().map(Account::balance)))));
+                        sum(same.stream().map(StatementAccount::pledged)),
+                        sum(same.stream().map(StatementAccount::writtenOff)),
+                        sum(same.stream().map(StatementAccount::lapsed)),
+                        sum(same.stream().map(StatementAccount::outstanding)),
+                        sum(same.stream().map(StatementAccount::openingBalance)),
+                        sum(same.stream().map(StatementAccount::received)),
+                        sum(same.stream().map(StatementAccount::spent)),
+                        sum(same.stream().map(StatementAccount::spentByProjects)),
+                        sum(same.stream().map(StatementAccount::balance)))));
         return totals;
     }
 
-    private Stream<Entry> expenses(UUID project) {
+    private Stream<StatementEntry> expenses(UUID project) {
         return expensesByProject.getOrDefault(project, List.of()).stream();
     }
 
-    private static BigDecimal balance(Stream<Line> lines) {
+    private static BigDecimal balance(Stream<StatementLine> lines) {
         return sum(lines.map(
                 it -> it.kind() == LineKind.RECEIPT ? it.amount() : it.amount().negate()));
     }
 
-    private static BigDecimal sum(List<Line> lines, LineKind kind) {
-        return sum(lines.stream().filter(it -> it.kind() == kind).map(Line::amount));
+    private static BigDecimal sum(List<StatementLine> lines, LineKind kind) {
+        return sum(lines.stream().filter(it -> it.kind() == kind).map(StatementLine::amount));
     }
 
     private static BigDecimal sum(Stream<BigDecimal> amounts) {

@@ -3,9 +3,9 @@ package org.hito.finance.statement;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.math.BigDecimal;
 
-/** The totals of a funder's financial statement in one currency: the sums of the {@link Account} fields of the same names. */
+/** The totals of a funder's financial statement in one currency: the sums of the {@link StatementAccount} fields of the same names. */
 @Schema(name = "StatementTotal")
-public record Total(
+public record StatementTotal(
         String currency,
         BigDecimal pledged,
         BigDecimal writtenOff,

@@ -20,11 +20,11 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.support.ResourceBundleMessageSource;
 
 /** Layouts of accounting files, and the sources that their rows name. */
-class AccountingFileTest {
+class AccountingFileReaderTest {
 
     private static final MessageSource TEXTS = texts();
-    private static final Sources.Project BRAND = new Sources.Project(UUID.randomUUID(), "Marca", "PR-2026-001");
-    private static final Sources SOURCES = new Sources(
+    private static final FundingSourceMatcher.Project BRAND = new FundingSourceMatcher.Project(UUID.randomUUID(), "Marca", "PR-2026-001");
+    private static final FundingSourceMatcher SOURCES = new FundingSourceMatcher(
             List.of(
                     pledge("Alcaldía", "890905211", "Estudios", null, "COP"),
                     pledge("Telares S.A.S.", "900123456", "Ferias", null, "COP"),
@@ -36,7 +36,7 @@ class AccountingFileTest {
 
     @Test
     void aTypeColumnWithTitlesBalancesAndTotals() {
-        AccountingFile file = read(
+        AccountingFileReader file = read(
                 """
                 CÁMARA DE COMERCIO;;;;
                 Movimiento de marzo;;;;
@@ -77,7 +77,7 @@ class AccountingFileTest {
                 """;
         String pledge = SOURCES.pledges().get(0).id().toString();
 
-        AccountingFile answered = read(text, Map.of("debit", "RECEIVED", "contribution", pledge));
+        AccountingFileReader answered = read(text, Map.of("debit", "RECEIVED", "contribution", pledge));
 
         assertThat(outcomes(read(text))).containsExactly("open-question", "open-question");
         assertThat(outcomes(answered)).containsExactly(RECEIPT, EXPENSE);
@@ -126,11 +126,11 @@ class AccountingFileTest {
 
     @Test
     void tooManyRowsAreRejected() {
-        assertThatThrownBy(() -> read("Fecha;Ingreso\n" + "13/03/2026;5\n".repeat(AccountingFile.MAX_ROWS + 1)))
+        assertThatThrownBy(() -> read("Fecha;Ingreso\n" + "13/03/2026;5\n".repeat(AccountingFileReader.MAX_ROWS + 1)))
                 .isInstanceOf(TooLarge.class);
     }
 
-    private static List<String> outcomes(AccountingFile file) {
+    private static List<String> outcomes(AccountingFileReader file) {
         return Stream.concat(
                         file.rows().stream().map(AccountingRow::values).map(it -> "%s %s %s %s"
                                 .formatted(it.kind(), it.day(), it.amount().toPlainString(), it.source())),
@@ -138,20 +138,20 @@ class AccountingFileTest {
                 .toList();
     }
 
-    private static AccountingFile read(String text) {
+    private static AccountingFileReader read(String text) {
         return read(text, Map.of());
     }
 
-    private static AccountingFile read(String text, Map<String, String> answers) {
+    private static AccountingFileReader read(String text, Map<String, String> answers) {
         Mapping mapping = Mapping.of(
                 new AccountingSchema(TEXTS, SOURCES), List.of(new SheetReader().paste(text)), new Answers(answers));
         mapping.requireValid(TEXTS);
-        return new AccountingFile(mapping.sheet(), (AccountingSchema) mapping.schema(), TEXTS);
+        return new AccountingFileReader(mapping.sheet(), (AccountingSchema) mapping.schema(), TEXTS);
     }
 
-    private static Sources.Pledge pledge(
-            String name, String taxId, String purpose, Sources.@Nullable Project project, String currency) {
-        return new Sources.Pledge(UUID.randomUUID(), name, new TaxId(taxId), purpose, project, currency, true);
+    private static FundingSourceMatcher.Pledge pledge(
+            String name, String taxId, String purpose, FundingSourceMatcher.@Nullable Project project, String currency) {
+        return new FundingSourceMatcher.Pledge(UUID.randomUUID(), name, new TaxId(taxId), purpose, project, currency, true);
     }
 
     private static MessageSource texts() {

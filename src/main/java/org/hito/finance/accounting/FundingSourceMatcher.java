@@ -17,7 +17,7 @@ import org.hito.platform.TaxId;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the contribution or project to which a row of an imported accounting file refers, among those of the initiative. */
-record Sources(List<Pledge> pledges, List<Project> projects) {
+record FundingSourceMatcher(List<Pledge> pledges, List<Project> projects) {
 
     record Project(UUID id, String name, String reference) {}
 
@@ -80,11 +80,11 @@ record Sources(List<Pledge> pledges, List<Project> projects) {
         } else if (fallback != null && (project == null || project.equals(fallback.project()))) {
             source = fallback.source();
         } else {
-            throw new RowProblem(
+            throw new AccountingRowException(
                     kind == Movement.Kind.SPENT ? "accounting.problem.no-source" : "accounting.problem.no-contributor");
         }
         if (!named.currencies().contains(source.currency())) {
-            throw new RowProblem("accounting.problem.currency", source.label(), source.currency());
+            throw new AccountingRowException("accounting.problem.currency", source.label(), source.currency());
         }
         return source;
     }
@@ -100,10 +100,10 @@ record Sources(List<Pledge> pledges, List<Project> projects) {
                     .toList();
         }
         if (found.isEmpty()) {
-            throw new RowProblem("accounting.problem.unknown-project", written);
+            throw new AccountingRowException("accounting.problem.unknown-project", written);
         }
         if (found.size() > 1) {
-            throw new RowProblem("accounting.problem.ambiguous-project", written, list(found, Project::reference));
+            throw new AccountingRowException("accounting.problem.ambiguous-project", written, list(found, Project::reference));
         }
         return found.get(0);
     }
@@ -117,7 +117,7 @@ record Sources(List<Pledge> pledges, List<Project> projects) {
                 .filter(it -> purpose.isEmpty() || contains(it.purpose(), purpose))
                 .toList();
         if (found.isEmpty()) {
-            throw new RowProblem("accounting.problem.no-pledge", contributor, list(all, Pledge::label));
+            throw new AccountingRowException("accounting.problem.no-pledge", contributor, list(all, Pledge::label));
         }
         found = prefer(found, it -> NameNormaliser.of(it.purpose()).equals(NameNormaliser.of(purpose)));
         found = prefer(found, it -> named.currencies().contains(it.currency()));
@@ -125,7 +125,7 @@ record Sources(List<Pledge> pledges, List<Project> projects) {
         // An empty cell in a column of projects means the initiative's own operations.
         found = prefer(found, it -> named.project() != null && it.project() == null);
         if (found.size() > 1) {
-            throw new RowProblem("accounting.problem.ambiguous-pledge", contributor, list(found, Pledge::label));
+            throw new AccountingRowException("accounting.problem.ambiguous-pledge", contributor, list(found, Pledge::label));
         }
         return found.get(0);
     }
@@ -137,18 +137,18 @@ record Sources(List<Pledge> pledges, List<Project> projects) {
                 .filter(it -> !it.isEmpty())
                 .toList();
         if (matches.isEmpty()) {
-            throw new RowProblem("accounting.problem.unknown-contributor", String.join(" · ", texts));
+            throw new AccountingRowException("accounting.problem.unknown-contributor", String.join(" · ", texts));
         }
         List<Pledge> common = new ArrayList<>(matches.get(0));
         matches.forEach(common::retainAll);
         if (common.isEmpty()) {
-            throw new RowProblem("accounting.problem.two-contributors", String.join(" · ", texts));
+            throw new AccountingRowException("accounting.problem.two-contributors", String.join(" · ", texts));
         }
         return common;
     }
 
-    private static boolean contains(String text, String words) {
-        return (" " + NameNormaliser.of(text) + " ").contains(" " + NameNormaliser.of(words) + " ");
+    private static boolean contains(String text, String phrase) {
+        return (" " + NameNormaliser.of(text) + " ").contains(" " + NameNormaliser.of(phrase) + " ");
     }
 
     private static List<Pledge> prefer(List<Pledge> all, Predicate<Pledge> better) {

@@ -14,7 +14,7 @@ import org.springframework.stereotype.Component;
 
 /** Computes the balance of a contribution: its receipts less its direct expenses and its share of its project's expenses. */
 @Component
-public class Balances {
+public class ContributionBalances {
 
     /** @param shared the contribution's share of the expenses that were not recorded against a contribution */
     public record Balance(BigDecimal shared, BigDecimal left) {}
@@ -30,7 +30,7 @@ public class Balances {
 
     private final LedgerEntries entries;
 
-    Balances(LedgerEntries entries) {
+    ContributionBalances(LedgerEntries entries) {
         this.entries = entries;
     }
 

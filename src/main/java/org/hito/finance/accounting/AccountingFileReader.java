@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 
 /** Parses the rows of an uploaded accounting spreadsheet, once its columns are mapped to fields. It uses no database. */
-final class AccountingFile {
+final class AccountingFileReader {
 
     static final int MAX_ROWS = 2_000;
 
@@ -60,7 +60,7 @@ final class AccountingFile {
     private final SortedMap<Integer, Message> problems = new TreeMap<>();
     private final List<Integer> leftOut = new ArrayList<>();
 
-    AccountingFile(MappedSheet sheet, AccountingSchema schema, MessageSource texts) {
+    AccountingFileReader(MappedSheet sheet, AccountingSchema schema, MessageSource texts) {
         this.sheet = sheet;
         this.schema = schema;
         this.defaultConcept = Message.of("accounting.default-concept").in(texts);
@@ -82,7 +82,7 @@ final class AccountingFile {
         for (Sheet.Line line : lines) {
             try {
                 rows.add(row(line, negativeExpenses));
-            } catch (RowProblem problem) {
+            } catch (AccountingRowException problem) {
                 problems.put(line.number(), problem.text());
             }
         }
@@ -127,7 +127,7 @@ final class AccountingFile {
         try {
             Amount amount = amount(line);
             return kind(line, amount) == Movement.Kind.SPENT ? amount.value().signum() : 0;
-        } catch (RowProblem reportedWithItsRow) {
+        } catch (AccountingRowException reportedWithItsRow) {
             return 0;
         }
     }
@@ -138,17 +138,17 @@ final class AccountingFile {
         Movement.Kind kind = kind(line, amount);
         boolean expense = kind == Movement.Kind.SPENT;
         if ((amount.value().signum() < 0) != (expense && negativeExpenses)) {
-            throw new RowProblem("accounting.problem.reversal");
+            throw new AccountingRowException("accounting.problem.reversal");
         }
-        Sources sources = schema.sources();
-        Sources.Source source = sources.resolve(
+        FundingSourceMatcher fundingSourceMatcher = schema.sources();
+        FundingSourceMatcher.Source source = fundingSourceMatcher.resolve(
                 kind,
-                new Sources.Named(
+                new FundingSourceMatcher.Named(
                         contributors(line, expense),
                         text(line, AccountingField.PURPOSE),
                         has(AccountingField.PROJECT) ? text(line, AccountingField.PROJECT) : null,
                         amount.currencies()),
-                sources.pledge(sheet.answers().get(AccountingSchema.CONTRIBUTION))
+                fundingSourceMatcher.pledge(sheet.answers().get(AccountingSchema.CONTRIBUTION))
                         .orElse(null));
         Function<AccountingField, String> ofExpense = it -> expense ? text(line, it) : "";
         EntryValues values = new EntryValues(
@@ -175,7 +175,7 @@ final class AccountingFile {
     private LocalDate day(Sheet.Line line) {
         DateRange range = value(date(line), text(line, AccountingField.DAY));
         if (range == null || !range.first().equals(range.last())) {
-            throw new RowProblem("accounting.problem.no-day");
+            throw new AccountingRowException("accounting.problem.no-day");
         }
         return range.first();
     }
@@ -187,7 +187,7 @@ final class AccountingFile {
                 .flatMap(it -> Stream.ofNullable(amount(line, it)))
                 .toList();
         if (amounts.size() != 1) {
-            throw new RowProblem(amounts.isEmpty() ? "accounting.problem.no-amount" : "accounting.problem.two-amounts");
+            throw new AccountingRowException(amounts.isEmpty() ? "accounting.problem.no-amount" : "accounting.problem.two-amounts");
         }
         return amounts.get(0);
     }
@@ -215,7 +215,7 @@ final class AccountingFile {
             String written = text(line, AccountingField.TYPE);
             EntrySide side = schema.side(written);
             if (side == null) {
-                throw new RowProblem("accounting.problem.unknown-type", written);
+                throw new AccountingRowException("accounting.problem.unknown-type", written);
             }
             return kind(side);
         }
@@ -238,7 +238,7 @@ final class AccountingFile {
     private Movement.Kind answered(String question) {
         Movement.Kind kind = sheet.answers().get(question, Movement.Kind.class);
         if (kind == null) {
-            throw new RowProblem("accounting.problem.open-question", Message.of("accounting.question." + question));
+            throw new AccountingRowException("accounting.problem.open-question", Message.of("accounting.question." + question));
         }
         return kind;
     }
@@ -262,7 +262,7 @@ final class AccountingFile {
         String written = text(line, AccountingField.CATEGORY);
         ExpenseCategory category = written.isEmpty() ? ExpenseCategory.GOODS_AND_SERVICES : schema.category(written);
         if (category == null) {
-            throw new RowProblem("accounting.problem.unknown-category", written);
+            throw new AccountingRowException("accounting.problem.unknown-category", written);
         }
         return category;
     }
@@ -270,7 +270,7 @@ final class AccountingFile {
     private static <T> @Nullable T value(Reading<T> reading, String written) {
         ValueError error = reading.error();
         if (error != null) {
-            throw new RowProblem(error.key(), written);
+            throw new AccountingRowException(error.key(), written);
         }
         return reading.value();
     }

@@ -8,7 +8,7 @@ import java.util.UUID;
 import org.hito.finance.contribution.Contributions;
 import org.hito.finance.ledger.LedgerEntries;
 import org.hito.finance.ledger.LedgerEntry;
-import org.hito.finance.statement.Ledger.Pledge;
+import org.hito.finance.statement.StatementLedger.Pledge;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Rows;
@@ -17,14 +17,14 @@ import org.springframework.stereotype.Component;
 
 /** Loads the pledges, receipts and expenses for a funder's financial statement, with one query for each kind. */
 @Component
-public class LedgerQueries {
+public class StatementQueries {
 
     private final JdbcClient jdbc;
     private final InitiativeAccess access;
     private final CommunityCalendar calendar;
     private final LedgerEntries entries;
 
-    LedgerQueries(JdbcClient jdbc, InitiativeAccess access, CommunityCalendar calendar, LedgerEntries entries) {
+    StatementQueries(JdbcClient jdbc, InitiativeAccess access, CommunityCalendar calendar, LedgerEntries entries) {
         this.jdbc = jdbc;
         this.access = access;
         this.calendar = calendar;
@@ -70,10 +70,10 @@ public class LedgerQueries {
                 .param("limit", limit);
     }
 
-    public Ledger ledger(List<Pledge> pledges, Set<UUID> projects) {
+    public StatementLedger ledger(List<Pledge> pledges, Set<UUID> projects) {
         List<LedgerEntry> all =
                 new ArrayList<>(entries.of(pledges.stream().map(Pledge::id).toList(), projects));
         Collections.reverse(all);
-        return new Ledger(all);
+        return new StatementLedger(all);
     }
 }

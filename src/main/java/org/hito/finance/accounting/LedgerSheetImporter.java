@@ -15,7 +15,7 @@ import org.springframework.transaction.annotation.Transactional;
 
 /** Imports receipts and expenses from one sheet of a larger workbook, in the same way as from a separate accounting file. */
 @Component
-public class LedgerSheets {
+public class LedgerSheetImporter {
 
     /** @param rows in the order of the sheet */
     public record Result(List<ReportedRow> rows, List<Remark> remarks, List<ImportItem> items) {}
@@ -24,7 +24,7 @@ public class LedgerSheets {
     private final LedgerWriter writer;
     private final MessageSource texts;
 
-    LedgerSheets(AccountingImporter importer, LedgerWriter writer, MessageSource texts) {
+    LedgerSheetImporter(AccountingImporter importer, LedgerWriter writer, MessageSource texts) {
         this.importer = importer;
         this.writer = writer;
         this.texts = texts;
@@ -32,14 +32,14 @@ public class LedgerSheets {
 
     /** The columns and questions. The sources of the rows are found only when they are recorded. */
     public ImportSchema schema() {
-        return new AccountingSchema(texts, new Sources(List.of(), List.of()));
+        return new AccountingSchema(texts, new FundingSourceMatcher(List.of(), List.of()));
     }
 
     /** Records the rows that the ledger lacks, with the ordinary commands. */
     @Transactional(propagation = Propagation.MANDATORY)
     public Result record(UUID initiative, MappedSheet sheet, ImportProgress.Task task) {
-        AccountingFile file =
-                new AccountingFile(sheet, new AccountingSchema(texts, importer.sources(initiative)), texts);
+        AccountingFileReader file =
+                new AccountingFileReader(sheet, new AccountingSchema(texts, importer.sources(initiative)), texts);
         LedgerWriter.Written written = writer.write(initiative, file, () -> task.advance(1));
         return new Result(written.rows(), file.remarks(), written.items());
     }

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import org.hito.finance.ledger.Movement;
 import org.hito.finance.ledger.Spending;
 import org.hito.finance.ledger.Spendings;
-import org.hito.finance.period.MoneyChanges;
+import org.hito.finance.period.ClosedYearGuard;
 import org.hito.form.FieldError;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentUser;
@@ -29,28 +29,28 @@ import tools.jackson.databind.node.ObjectNode;
  * lock.
  */
 @Component
-class MoveContribution {
+class MovementRecorder {
 
     private final Contributions contributions;
     private final MovementTable table;
     private final Spendings spendings;
     private final FundedProjectLookup projects;
-    private final MovementDoubts doubts;
-    private final MoneyChanges changes;
-    private final RejectedMovementLogger refusals;
+    private final MovementWarnings doubts;
+    private final ClosedYearGuard changes;
+    private final RejectedMovementLogger rejectionLogger;
     private final ContributionAuditWriter auditLog;
     private final CurrentUser currentUser;
     private final CommunityCalendar calendar;
     private final Clock clock;
 
-    MoveContribution(
+    MovementRecorder(
             Contributions contributions,
             MovementTable table,
             Spendings spendings,
             FundedProjectLookup projects,
-            MovementDoubts doubts,
-            MoneyChanges changes,
-            RejectedMovementLogger refusals,
+            MovementWarnings doubts,
+            ClosedYearGuard changes,
+            RejectedMovementLogger rejectionLogger,
             ContributionAuditWriter auditLog,
             CurrentUser currentUser,
             CommunityCalendar calendar,
@@ -61,7 +61,7 @@ class MoveContribution {
         this.projects = projects;
         this.doubts = doubts;
         this.changes = changes;
-        this.refusals = refusals;
+        this.rejectionLogger = rejectionLogger;
         this.auditLog = auditLog;
         this.currentUser = currentUser;
         this.calendar = calendar;
@@ -85,7 +85,7 @@ class MoveContribution {
 
     /** @param limit throws if the movement exceeds what may be received or spent */
     Contribution record(Movement.Kind kind, Contribution contribution, FormInput input, Consumer<Movement> limit) {
-        return refusals.runAndLogRejection(
+        return rejectionLogger.runAndLogRejection(
                 () -> {
                     MovementForm form =
                             input.validate(MovementForm.class, answers -> check(kind, contribution, answers));

@@ -12,9 +12,9 @@ import org.hito.organisation.register.NormalisedNumbers;
  * @param overdue how much is unpaid after its due date
  */
 @Schema(name = "Earned")
-public record Earned(String currency, BigDecimal charged, BigDecimal paid, BigDecimal overdue) {
+public record ServiceIncome(String currency, BigDecimal charged, BigDecimal paid, BigDecimal overdue) {
 
-    public Earned {
+    public ServiceIncome {
         charged = NormalisedNumbers.number(charged);
         paid = NormalisedNumbers.number(paid);
         overdue = NormalisedNumbers.number(overdue);

@@ -17,7 +17,7 @@ import org.springframework.stereotype.Component;
  * the new entry is stored.
  */
 @Component
-public class AmountDoubts {
+public class MoneyEntryWarnings {
 
     /** Fewer earlier entries than this say nothing about what is usual. */
     private static final int MIN_SAMPLE = 3;
@@ -31,7 +31,7 @@ public class AmountDoubts {
     private final Amounts amounts;
     private final DateFormatter dateFormatter;
 
-    AmountDoubts(
+    MoneyEntryWarnings(
             JdbcClient jdbc,
             LedgerEntries entries,
             EntryTitles titles,

@@ -24,7 +24,7 @@ import org.springframework.stereotype.Component;
  * totals.
  */
 @Component
-public class ChargeList implements SubjectLoader<Charge> {
+public class ChargeReader implements SubjectLoader<Charge> {
 
     /** The statuses of charges that are still to be paid. */
     public static final Set<ChargeStatus> OPEN = Set.of(ChargeStatus.OVERDUE, ChargeStatus.DUE);
@@ -45,7 +45,7 @@ public class ChargeList implements SubjectLoader<Charge> {
     private final AsOfReader asOfReader;
     private final ChargedServices deliveries;
 
-    ChargeList(
+    ChargeReader(
             ChargeTable table,
             PaymentTable payments,
             ChargeChangeTable changes,
@@ -115,12 +115,12 @@ public class ChargeList implements SubjectLoader<Charge> {
     }
 
     /** Returns the totals by currency. */
-    public List<Earned> sums(Filter filter) {
+    public List<ServiceIncome> sums(Filter filter) {
         return table.sums(readableFilter(filter));
     }
 
     /** The totals of an initiative that the caller has already checked access to. */
-    public List<Earned> of(UUID initiative) {
+    public List<ServiceIncome> of(UUID initiative) {
         return table.sums(new ChargeTable.Filter(initiative, false, null, Set.of()));
     }
 

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param balance openingBalance + received - spent - spentByProjects
  */
 @Schema(name = "StatementContribution")
-public record Account(
+public record StatementAccount(
         UUID id,
         UUID initiative,
         @Nullable UUID project,
@@ -38,4 +38,4 @@ public record Account(
         BigDecimal spent,
         BigDecimal spentByProjects,
         BigDecimal balance,
-        List<Line> lines) {}
+        List<StatementLine> lines) {}

@@ -6,11 +6,11 @@ import org.hito.spreadsheet.mapping.Message;
  * Thrown if a row of an imported accounting file cannot be parsed. It is caught row by row, and carries the message for the
  * user.
  */
-final class RowProblem extends RuntimeException {
+final class AccountingRowException extends RuntimeException {
 
     private final transient Message text;
 
-    RowProblem(String key, Object... arguments) {
+    AccountingRowException(String key, Object... arguments) {
         super(key, null, false, false);
         this.text = Message.of(key, arguments);
     }

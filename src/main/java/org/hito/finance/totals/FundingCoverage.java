@@ -14,7 +14,7 @@ import org.hito.finance.contribution.ResourcePlan;
  * @param missing the amount not yet pledged
  */
 @Schema(name = "Coverage")
-public record Coverage(
+public record FundingCoverage(
         BigDecimal needed,
         String currency,
         BigDecimal promised,
@@ -27,20 +27,20 @@ public record Coverage(
     private static final BigDecimal HUNDRED = new BigDecimal(100);
     private static final BigDecimal MOST = BigDecimal.valueOf(Integer.MAX_VALUE);
 
-    static Coverage of(ResourcePlan plan, Collection<Contribution> contributions) {
-        return of(plan, Sum.of(FundingSummary.operating(contributions, plan.currency())));
+    static FundingCoverage of(ResourcePlan plan, Collection<Contribution> contributions) {
+        return of(plan, ContributionSum.of(FundingSummary.operating(contributions, plan.currency())));
     }
 
-    static Coverage of(ResourcePlan plan, Sum sum) {
-        return new Coverage(
+    static FundingCoverage of(ResourcePlan plan, ContributionSum contributionSum) {
+        return new FundingCoverage(
                 plan.needed(),
                 plan.currency(),
-                sum.promised(),
-                sum.received(),
-                sum.spent(),
-                plan.needed().subtract(sum.promised()).max(BigDecimal.ZERO),
-                percent(sum.promised(), plan.needed()),
-                percent(sum.received(), plan.needed()));
+                contributionSum.promised(),
+                contributionSum.received(),
+                contributionSum.spent(),
+                plan.needed().subtract(contributionSum.promised()).max(BigDecimal.ZERO),
+                percent(contributionSum.promised(), plan.needed()),
+                percent(contributionSum.received(), plan.needed()));
     }
 
     /** Rounds down, so that coverage is never overstated. A need of zero is fully covered. */

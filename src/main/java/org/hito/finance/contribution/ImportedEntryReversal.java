@@ -17,7 +17,7 @@ import org.springframework.stereotype.Component;
 
 /** Undoes an import by annulling its receipts and expenses. The director gets one notification in all. */
 @Component
-class EntryReversal implements ImportReversal {
+class ImportedEntryReversal implements ImportReversal {
 
     private final ImportedRecordAnnuller unchanged;
     private final EntryCorrections entries;
@@ -25,7 +25,7 @@ class EntryReversal implements ImportReversal {
     private final ImportProgress progress;
     private final MessageSource texts;
 
-    EntryReversal(
+    ImportedEntryReversal(
             ImportedRecordAnnuller unchanged,
             EntryCorrections entries,
             DirectorMoneyNotifier director,

@@ -16,12 +16,12 @@ import org.springframework.stereotype.Component;
  */
 @Component
 @Order(3)
-class DependentMoney implements InitiativeDependents {
+class FinanceAnnulmentBlockers implements InitiativeDependents {
 
     private final JdbcClient jdbc;
     private final Amounts amounts;
 
-    DependentMoney(JdbcClient jdbc, Amounts amounts) {
+    FinanceAnnulmentBlockers(JdbcClient jdbc, Amounts amounts) {
         this.jdbc = jdbc;
         this.amounts = amounts;
     }

@@ -1,7 +1,7 @@
 package org.hito.finance.contribution;
 
 import java.math.BigDecimal;
-import org.hito.finance.ledger.AmountDoubts;
+import org.hito.finance.ledger.MoneyEntryWarnings;
 import org.hito.finance.ledger.Movement;
 import org.hito.platform.PlausibilityWarnings;
 import org.hito.platform.web.Amounts;
@@ -13,24 +13,24 @@ import org.springframework.stereotype.Component;
  * balance.
  */
 @Component
-class MovementDoubts {
+class MovementWarnings {
 
-    private final AmountDoubts general;
-    private final Balances balances;
+    private final MoneyEntryWarnings general;
+    private final ContributionBalances contributionBalances;
     private final PlausibilityWarnings plausibilityWarnings;
     private final Amounts amounts;
     private final MovementTable movements;
     private final DateFormatter dateFormatter;
 
-    MovementDoubts(
-            AmountDoubts general,
-            Balances balances,
+    MovementWarnings(
+            MoneyEntryWarnings general,
+            ContributionBalances contributionBalances,
             PlausibilityWarnings plausibilityWarnings,
             Amounts amounts,
             MovementTable movements,
             DateFormatter dateFormatter) {
         this.general = general;
-        this.balances = balances;
+        this.contributionBalances = contributionBalances;
         this.plausibilityWarnings = plausibilityWarnings;
         this.amounts = amounts;
         this.movements = movements;
@@ -41,7 +41,7 @@ class MovementDoubts {
         String currency = contribution.currency();
         BigDecimal amount = movement.amount();
         if (movement.kind() == Movement.Kind.SPENT) {
-            BigDecimal balance = balances.of(contribution).left();
+            BigDecimal balance = contributionBalances.of(contribution).left();
             if (amount.compareTo(balance) > 0) {
                 plausibilityWarnings.raise(
                         "ABOVE_BALANCE", amounts.of(balance, currency), amounts.of(amount.subtract(balance), currency));

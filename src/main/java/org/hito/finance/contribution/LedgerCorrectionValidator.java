@@ -20,7 +20,7 @@ import org.springframework.stereotype.Component;
  * project with more spent than was released to it.
  */
 @Component
-class EntryLimits {
+class LedgerCorrectionValidator {
 
     private final LedgerEntries entries;
     private final EntryTitles titles;
@@ -28,7 +28,7 @@ class EntryLimits {
     private final FundedProjectLookup projects;
     private final Amounts amounts;
 
-    EntryLimits(
+    LedgerCorrectionValidator(
             LedgerEntries entries,
             EntryTitles titles,
             Spendings spendings,

@@ -24,7 +24,7 @@ import org.springframework.transaction.annotation.Transactional;
  * correction and annulment of money calls it first, and it publishes {@link MoneyChanged}.
  */
 @Component
-public class MoneyChanges {
+public class ClosedYearGuard {
 
     /** The optional field of the money forms that takes the reasons for changing a closed year. */
     public static final String GROUNDS = "grounds";
@@ -35,7 +35,7 @@ public class MoneyChanges {
     private final AuditLog auditLog;
     private final ApplicationEventPublisher events;
 
-    MoneyChanges(ClosedYears years, Team team, People people, AuditLog auditLog, ApplicationEventPublisher events) {
+    ClosedYearGuard(ClosedYears years, Team team, People people, AuditLog auditLog, ApplicationEventPublisher events) {
         this.years = years;
         this.team = team;
         this.people = people;

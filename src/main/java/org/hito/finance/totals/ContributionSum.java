@@ -11,23 +11,23 @@ import org.hito.organisation.register.NormalisedNumbers;
  * as promised.
  */
 @Schema(name = "Sum")
-public record Sum(BigDecimal promised, BigDecimal received, BigDecimal spent) {
+public record ContributionSum(BigDecimal promised, BigDecimal received, BigDecimal spent) {
 
-    static final Sum ZERO = new Sum(BigDecimal.ZERO, BigDecimal.ZERO, BigDecimal.ZERO);
+    static final ContributionSum ZERO = new ContributionSum(BigDecimal.ZERO, BigDecimal.ZERO, BigDecimal.ZERO);
 
-    public Sum {
+    public ContributionSum {
         promised = NormalisedNumbers.number(promised);
         received = NormalisedNumbers.number(received);
         spent = NormalisedNumbers.number(spent);
     }
 
-    static Sum of(Collection<Contribution> all) {
+    static ContributionSum of(Collection<Contribution> all) {
         return all.stream()
-                .map(it -> new Sum(it.pledged(), it.received(), it.spent()))
-                .reduce(ZERO, Sum::plus);
+                .map(it -> new ContributionSum(it.pledged(), it.received(), it.spent()))
+                .reduce(ZERO, ContributionSum::plus);
     }
 
-    Sum plus(Sum other) {
-        return new Sum(promised.add(other.promised), received.add(other.received), spent.add(other.spent));
+    ContributionSum plus(ContributionSum other) {
+        return new ContributionSum(promised.add(other.promised), received.add(other.received), spent.add(other.spent));
     }
 }

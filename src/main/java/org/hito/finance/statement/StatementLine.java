@@ -11,4 +11,4 @@ import java.time.LocalDate;
  * @param amount the funder's part of the entry; negative where a share is reversed
  */
 @Schema(name = "StatementLine")
-public record Line(LineKind kind, LocalDate day, BigDecimal amount, Entry entry) {}
+public record StatementLine(LineKind kind, LocalDate day, BigDecimal amount, StatementEntry entry) {}

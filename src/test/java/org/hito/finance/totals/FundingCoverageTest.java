@@ -14,7 +14,7 @@ import org.hito.finance.contribution.ResourcePlan;
 import org.junit.jupiter.api.Test;
 
 /** Tests how far an initiative's own resources cover its budget, exactly and in one currency, and which are overdue. */
-class CoverageTest {
+class FundingCoverageTest {
 
     private static final ResourcePlan PLAN = new ResourcePlan(new BigDecimal("50"), "COP", new BigDecimal("2"));
     private static final LocalDate TODAY = LocalDate.of(2026, 6, 1);
@@ -29,12 +29,12 @@ class CoverageTest {
                         given("COP", UUID.randomUUID(), "500", "500", ContributionSource.LOCAL)),
                 TODAY);
 
-        Coverage coverage = funding.coverage();
-        assertThat(coverage.needed()).isEqualByComparingTo("100");
-        assertThat(coverage.promised()).isEqualByComparingTo("60.10");
-        assertThat(coverage.missing()).isEqualByComparingTo("39.90");
-        assertThat(coverage.promisedPercent()).isEqualTo(60);
-        assertThat(coverage.receivedPercent()).isEqualTo(20);
+        FundingCoverage fundingCoverage = funding.coverage();
+        assertThat(fundingCoverage.needed()).isEqualByComparingTo("100");
+        assertThat(fundingCoverage.promised()).isEqualByComparingTo("60.10");
+        assertThat(fundingCoverage.missing()).isEqualByComparingTo("39.90");
+        assertThat(fundingCoverage.promisedPercent()).isEqualTo(60);
+        assertThat(fundingCoverage.receivedPercent()).isEqualTo(20);
         assertThat(funding.sources())
                 .extracting(
                         it -> it.currency() + " " + it.source() + " " + it.sum().promised())
@@ -43,11 +43,11 @@ class CoverageTest {
 
     @Test
     void more_than_needed_leaves_nothing_missing_and_nothing_needed_is_covered() {
-        Coverage much = Coverage.of(PLAN, List.of(given("COP", null, "10", "250", ContributionSource.LOCAL)));
+        FundingCoverage much = FundingCoverage.of(PLAN, List.of(given("COP", null, "10", "250", ContributionSource.LOCAL)));
         assertThat(much.missing()).isEqualByComparingTo("0");
         assertThat(much.promisedPercent()).isEqualTo(250);
 
-        Coverage nothing = Coverage.of(new ResourcePlan(BigDecimal.ZERO, "COP", BigDecimal.TEN), List.of());
+        FundingCoverage nothing = FundingCoverage.of(new ResourcePlan(BigDecimal.ZERO, "COP", BigDecimal.TEN), List.of());
         assertThat(nothing.promisedPercent()).isEqualTo(100);
     }
 
@@ -77,10 +77,10 @@ class CoverageTest {
 
     @Test
     void a_promise_beyond_all_measure_is_no_small_percentage() {
-        Coverage coverage =
-                Coverage.of(PLAN, List.of(given("COP", null, "1000000000000000", "0", ContributionSource.LOCAL)));
+        FundingCoverage fundingCoverage =
+                FundingCoverage.of(PLAN, List.of(given("COP", null, "1000000000000000", "0", ContributionSource.LOCAL)));
 
-        assertThat(coverage.promisedPercent()).isEqualTo(Integer.MAX_VALUE);
+        assertThat(fundingCoverage.promisedPercent()).isEqualTo(Integer.MAX_VALUE);
     }
 
     private static Contribution given(

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A receipt or an expense in a funder's financial statement, with its whole amount rather than the funder's share. */
 @Schema(name = "StatementEntry")
-public record Entry(
+public record StatementEntry(
         UUID id,
         LocalDate day,
         BigDecimal amount,
@@ -21,8 +21,8 @@ public record Entry(
         @Nullable String budgetLine,
         List<String> evidence) {
 
-    static Entry of(LedgerEntry it) {
-        return new Entry(
+    static StatementEntry of(LedgerEntry it) {
+        return new StatementEntry(
                 it.id(),
                 it.day(),
                 it.amount(),

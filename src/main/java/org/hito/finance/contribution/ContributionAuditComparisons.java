@@ -11,7 +11,7 @@ import org.hito.finance.ledger.LedgerEntry;
  * Detects tampering by comparing the stored changes and annulments of pledges, receipts and expenses with their audit
  * entries.
  */
-final class ChangeComparisons {
+final class ContributionAuditComparisons {
 
     private static final String PAGE = "/contributions/{id}";
     private static final String ID = "contribution";
@@ -21,7 +21,7 @@ final class ChangeComparisons {
             ContributionAuditWriter.RESCHEDULED, PledgeChange.Kind.RESCHEDULED,
             ContributionAuditWriter.WRITTEN_OFF, PledgeChange.Kind.WRITTEN_OFF);
 
-    private ChangeComparisons() {}
+    private ContributionAuditComparisons() {}
 
     static List<Comparison> of(AuditedRows rows) {
         return List.of(

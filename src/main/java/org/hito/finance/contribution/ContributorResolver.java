@@ -15,12 +15,12 @@ import org.springframework.stereotype.Component;
  * name is new.
  */
 @Component
-class Contributors {
+class ContributorResolver {
 
     private final ParticipantRegister register;
     private final Organisations organisations;
 
-    Contributors(ParticipantRegister register, Organisations organisations) {
+    ContributorResolver(ParticipantRegister register, Organisations organisations) {
         this.register = register;
         this.organisations = organisations;
     }

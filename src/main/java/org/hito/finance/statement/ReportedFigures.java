@@ -19,14 +19,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param reported the differences of earlier statements that this one listed
  */
-record Baseline(
+record ReportedFigures(
         int number,
         @Nullable LocalDate firstDay,
         LocalDate lastDay,
         List<UUID> initiatives,
         List<UUID> chosen,
         Instant at,
-        List<Figure> figures,
+        List<StatementFigure> figures,
         List<StatementDifference> reported) {
 
     private static final Comparator<StatementDifference> ORDER = Comparator.comparing(StatementDifference::purpose)
@@ -41,8 +41,8 @@ record Baseline(
     }
 
     /** @param all the funder's statements that are not annulled, oldest first */
-    Map<Figure.Key, Figure> known(List<Baseline> all) {
-        Map<Figure.Key, Figure> known = new HashMap<>();
+    Map<StatementFigure.Key, StatementFigure> known(List<ReportedFigures> all) {
+        Map<StatementFigure.Key, StatementFigure> known = new HashMap<>();
         Stream.concat(
                         figures.stream(),
                         all.stream()
@@ -54,8 +54,8 @@ record Baseline(
     }
 
     /** A figure that one side lacks counts as zero there. */
-    List<StatementDifference> compare(Map<Figure.Key, Figure> known, Map<Figure.Key, Figure> current) {
-        Map<Figure.Key, Figure> both = new HashMap<>(known);
+    List<StatementDifference> compare(Map<StatementFigure.Key, StatementFigure> known, Map<StatementFigure.Key, StatementFigure> current) {
+        Map<StatementFigure.Key, StatementFigure> both = new HashMap<>(known);
         both.putAll(current);
         return both.values().stream()
                 .map(it -> difference(it, amount(known, it), amount(current, it)))
@@ -64,15 +64,15 @@ record Baseline(
                 .toList();
     }
 
-    private StatementDifference difference(Figure figure, BigDecimal before, BigDecimal now) {
-        Figure.Key key = figure.key();
+    private StatementDifference difference(StatementFigure statementFigure, BigDecimal before, BigDecimal now) {
+        StatementFigure.Key key = statementFigure.key();
         return new StatementDifference(
                 number,
                 firstDay,
                 lastDay,
-                figure.initiative(),
+                statementFigure.initiative(),
                 key.contribution(),
-                figure.purpose(),
+                statementFigure.purpose(),
                 key.kind(),
                 key.day(),
                 key.concept(),
@@ -81,8 +81,8 @@ record Baseline(
                 now);
     }
 
-    private static BigDecimal amount(Map<Figure.Key, Figure> figures, Figure of) {
-        Figure found = figures.get(of.key());
+    private static BigDecimal amount(Map<StatementFigure.Key, StatementFigure> figures, StatementFigure of) {
+        StatementFigure found = figures.get(of.key());
         return found == null ? BigDecimal.ZERO : NormalisedNumbers.number(found.amount());
     }
 }

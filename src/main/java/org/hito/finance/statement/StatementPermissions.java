@@ -15,12 +15,12 @@ import org.springframework.stereotype.Component;
  * funders need a last statement.
  */
 @Component
-public class StatementIssuers {
+public class StatementPermissions {
 
     private final Team team;
     private final People people;
 
-    StatementIssuers(Team team, People people) {
+    StatementPermissions(Team team, People people) {
         this.team = team;
         this.people = people;
     }
@@ -36,7 +36,7 @@ public class StatementIssuers {
 
     /** Granted to the director and the professional of any initiative. */
     public Permission ofAny() {
-        return permission(team.rolesOf(people.current().id()).stream().anyMatch(StatementIssuers::issues));
+        return permission(team.rolesOf(people.current().id()).stream().anyMatch(StatementPermissions::issues));
     }
 
     /** As for pledges, a service account counts as a professional. */

@@ -31,7 +31,7 @@ import tools.jackson.databind.node.ObjectNode;
  * its rules apply.
  */
 @Component
-class RowRecorder {
+class AccountingRowRecorder {
 
     private static final Map<String, AccountingField> FIELDS = Map.of(
             "day", AccountingField.DAY,
@@ -50,7 +50,7 @@ class RowRecorder {
     private final Savepoints savepoints;
     private final Contributions contributions;
 
-    RowRecorder(
+    AccountingRowRecorder(
             FormCommands commands,
             FundedProjectLookup projects,
             MessageSource texts,
@@ -73,10 +73,10 @@ class RowRecorder {
             onEntry.accept(savepoints.run(() -> submit(row)));
             return new ReportedRow(
                     row.number(), RowOutcome.NEW, row.values(), null, List.of(), null, PlausibilityWarnings.take());
-        } catch (ProblemException refusal) {
+        } catch (ProblemException rejection) {
             PlausibilityWarnings.take();
             return new ReportedRow(
-                    row.number(), RowOutcome.REFUSED, row.values(), null, List.of(), reason(refusal), List.of());
+                    row.number(), RowOutcome.REFUSED, row.values(), null, List.of(), reason(rejection), List.of());
         }
     }
 
@@ -111,15 +111,15 @@ class RowRecorder {
                 .orElseThrow();
     }
 
-    private String reason(ProblemException refusal) {
-        if (refusal instanceof InvalidData invalid) {
+    private String reason(ProblemException rejection) {
+        if (rejection instanceof InvalidData invalid) {
             return invalid.errors().stream().map(this::labelled).collect(Collectors.joining(" "));
         }
         // An import has no field for the director's reasons.
-        String key = refusal.messageKey().equals("problem.year-closed-grounds")
+        String key = rejection.messageKey().equals("problem.year-closed-grounds")
                 ? "accounting.problem.year-closed"
-                : refusal.messageKey();
-        return texts.getMessage(key, refusal.args(), LocaleContextHolder.getLocale());
+                : rejection.messageKey();
+        return texts.getMessage(key, rejection.args(), LocaleContextHolder.getLocale());
     }
 
     private String labelled(InvalidData.Error error) {
