@@ -13,7 +13,7 @@ import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.RecordCheck;
 import org.hito.creation.phase.CreationScene;
-import org.hito.firms.need.PhaseNeeds;
+import org.hito.firms.need.FormNeedsSynchroniser;
 import org.hito.identity.PeopleRegister;
 import org.hito.organisation.register.KnownFirm;
 import org.hito.organisation.register.ParticipantRegister;
@@ -50,7 +50,7 @@ class FirmTradeTest {
     ParticipantRegister register;
 
     @Autowired
-    PhaseNeeds phaseNeeds;
+    FormNeedsSynchroniser formNeedsSynchroniser;
 
     @Autowired
     CommunityCalendar calendar;
@@ -89,7 +89,7 @@ class FirmTradeTest {
 
     @Test
     void aReferralAnswersANeedAndOnlyTheTeamAndTheFirmSeeIt() {
-        needsOfPhase(List.of(new PhaseNeeds.NeedRow("Capital de trabajo", seller.name(), null)));
+        needsOfPhase(List.of(new FormNeedsSynchroniser.NeedRow("Capital de trabajo", seller.name(), null)));
         String need = "/needs/" + values(director, path + "/needs", "id").get(0);
         Map<String, Object> referral = Map.of("institution", "Bancóldex", "referredOn", DAY);
         String edit = "/referrals/" + id(send(201, director, need + "/referrals", referral)) + "/edit";
@@ -288,8 +288,8 @@ class FirmTradeTest {
         });
     }
 
-    private void needsOfPhase(List<PhaseNeeds.NeedRow> named) {
-        transaction.executeWithoutResult(status -> phaseNeeds.syncWithForm(stage.initiative(), "bottlenecks", named));
+    private void needsOfPhase(List<FormNeedsSynchroniser.NeedRow> named) {
+        transaction.executeWithoutResult(status -> formNeedsSynchroniser.syncWithForm(stage.initiative(), "bottlenecks", named));
     }
 
     private String table(String name) {

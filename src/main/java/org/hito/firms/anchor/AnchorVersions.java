@@ -103,7 +103,7 @@ class AnchorVersions {
 
     /** The firms in the answers that the previous version did not contain. */
     private static Stream<String> added(@Nullable AnchorFirm before, ObjectNode sent) {
-        Set<String> there = before == null
+        Set<String> existing = before == null
                 ? Set.of()
                 : Stream.concat(
                                 Stream.of(before.firm()),
@@ -114,7 +114,7 @@ class AnchorVersions {
                         Stream.of(sent.path(ANCHOR)),
                         sent.path(PULLS).valueStream().map(it -> it.path(FIRM)))
                 .map(it -> it.asString(""))
-                .filter(it -> !there.contains(it));
+                .filter(it -> !existing.contains(it));
     }
 
     /** Marks the firm as an anchor in the register. */

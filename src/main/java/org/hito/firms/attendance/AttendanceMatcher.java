@@ -91,7 +91,7 @@ public class AttendanceMatcher {
         Map<String, Organisation> added = new HashMap<>();
         Map<UUID, Guest> guests = firmEvents.guests(event.id()).stream()
                 .collect(Collectors.toMap(it -> it.firm().id(), it -> it));
-        Set<UUID> actors = enrolment.listed(event.initiative());
+        Set<UUID> participants = enrolment.listed(event.initiative());
         Map<UUID, Match> matches = new LinkedHashMap<>();
         for (Row row : rows) {
             TaxId taxId = row.taxId();
@@ -104,7 +104,7 @@ public class AttendanceMatcher {
             } else if (firm != null) {
                 matches.putIfAbsent(
                         firm.id(),
-                        new Match(row.line(), firm, change(guests.get(firm.id()), actors.contains(firm.id()))));
+                        new Match(row.line(), firm, change(guests.get(firm.id()), participants.contains(firm.id()))));
             } else if (row.name().length() < 2 || row.name().length() > MAX_NAME || bareName.isEmpty()) {
                 problems.add(problem(row.line(), "attendance.problem.no-firm", ""));
             } else {
@@ -120,9 +120,9 @@ public class AttendanceMatcher {
         return List.copyOf(matches.values());
     }
 
-    private static AttendanceChange change(@Nullable Guest guest, boolean actor) {
+    private static AttendanceChange change(@Nullable Guest guest, boolean isParticipant) {
         if (guest == null) {
-            return actor ? AttendanceChange.ADD_GUEST : AttendanceChange.ADD_TO_INITIATIVE;
+            return isParticipant ? AttendanceChange.ADD_GUEST : AttendanceChange.ADD_TO_INITIATIVE;
         }
         if (guest.came() == null) {
             return AttendanceChange.CHECK_IN;

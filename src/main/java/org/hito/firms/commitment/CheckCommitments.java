@@ -136,12 +136,12 @@ public class CheckCommitments implements FormCommand<CommitmentWithResult, None>
         }
     }
 
-    private static boolean unchanged(@Nullable Result it, CheckCommitmentsForm.Row told) {
+    private static boolean unchanged(@Nullable Result it, CheckCommitmentsForm.Row submitted) {
         return it != null
-                && it.kept() == told.kept()
-                && same(it.hours(), told.hours())
-                && same(it.amount(), told.amount())
-                && Objects.equals(it.words(), told.words());
+                && it.kept() == submitted.kept()
+                && same(it.hours(), submitted.hours())
+                && same(it.amount(), submitted.amount())
+                && Objects.equals(it.words(), submitted.words());
     }
 
     private static boolean same(@Nullable BigDecimal one, @Nullable BigDecimal other) {
@@ -151,21 +151,21 @@ public class CheckCommitments implements FormCommand<CommitmentWithResult, None>
     /** Records the task's answers, one row per commitment. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void recordResults(UUID ask, CheckCommitmentsForm form) {
-        List<CommitmentWithResult> asked = commitments.ofCheck(ask);
-        for (int i = 0; i < asked.size(); i++) {
-            saveResult(asked.get(i), form.commitments().get(i));
+        List<CommitmentWithResult> commitmentsToCheck = commitments.ofCheck(ask);
+        for (int i = 0; i < commitmentsToCheck.size(); i++) {
+            saveResult(commitmentsToCheck.get(i), form.commitments().get(i));
         }
         checks.close(ask);
     }
 
-    private void saveResult(CommitmentWithResult it, CheckCommitmentsForm.Row told) {
+    private void saveResult(CommitmentWithResult it, CheckCommitmentsForm.Row submitted) {
         table.add(
                 it.id(),
                 new Result(
-                        told.kept(), told.hours(), told.amount(), told.words(), currentUser.person(), clock.instant()));
+                        submitted.kept(), submitted.hours(), submitted.amount(), submitted.words(), currentUser.person(), clock.instant()));
         AuditEntry entry = AuditEntry.of(
                         AuditStream.initiative(it.initiative()),
-                        switch (told.kept()) {
+                        switch (submitted.kept()) {
                             case YES -> "business.commitment-kept";
                             case PARTLY -> "business.commitment-partly-kept";
                             case NO -> "business.commitment-not-kept";
@@ -176,19 +176,19 @@ public class CheckCommitments implements FormCommand<CommitmentWithResult, None>
         Result before = it.result();
         auditLog.record(
                 before == null
-                        ? entry.with("hours", told.hours())
-                                .with("amount", told.amount())
-                                .with("words", told.words())
-                        : corrected(entry, before, told));
+                        ? entry.with("hours", submitted.hours())
+                                .with("amount", submitted.amount())
+                                .with("words", submitted.words())
+                        : corrected(entry, before, submitted));
     }
 
     /** Logs the old and the new value of each field. */
-    private static AuditEntry corrected(AuditEntry entry, Result before, CheckCommitmentsForm.Row told) {
+    private static AuditEntry corrected(AuditEntry entry, Result before, CheckCommitmentsForm.Row submitted) {
         AuditEntry corrected = entry.with("was", before.kept().standing.name())
-                .with("became", told.kept().standing.name());
-        corrected = withChange(corrected, "hours", before.hours(), told.hours());
-        corrected = withChange(corrected, "amount", before.amount(), told.amount());
-        return withChange(corrected, "words", before.words(), told.words());
+                .with("became", submitted.kept().standing.name());
+        corrected = withChange(corrected, "hours", before.hours(), submitted.hours());
+        corrected = withChange(corrected, "amount", before.amount(), submitted.amount());
+        return withChange(corrected, "words", before.words(), submitted.words());
     }
 
     private static AuditEntry withChange(AuditEntry entry, String key, @Nullable Object before, @Nullable Object now) {

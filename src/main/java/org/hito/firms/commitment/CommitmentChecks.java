@@ -96,9 +96,9 @@ public class CommitmentChecks {
     /** Ends the checks whose commitments all have a result. */
     void endAnsweredChecks(UUID initiative) {
         for (UUID ask : table.open(initiative)) {
-            List<UUID> asked = table.commitmentsOfCheck(ask);
-            Set<UUID> known = table.results(asked).keySet();
-            if (known.containsAll(asked)) {
+            List<UUID> commitmentIds = table.commitmentsOfCheck(ask);
+            Set<UUID> known = table.results(commitmentIds).keySet();
+            if (known.containsAll(commitmentIds)) {
                 end(ask);
             }
         }

@@ -85,17 +85,17 @@ class CommitmentTable {
         jdbc.sql("INSERT INTO business_commitment_ask (id, initiative, asked_at) VALUES (?, ?, ?)")
                 .params(ask, initiative, Timestamp.from(now))
                 .update();
-        int asked = 0;
+        int inserted = 0;
         for (UUID it : commitments) {
-            asked += jdbc.sql(
+            inserted += jdbc.sql(
                             """
                             INSERT INTO business_commitment_asked (commitment, ask, position) VALUES (?, ?, ?)
                             ON CONFLICT (commitment) DO NOTHING
                             """)
-                    .params(it, ask, asked)
+                    .params(it, ask, inserted)
                     .update();
         }
-        return asked == commitments.size();
+        return inserted == commitments.size();
     }
 
     UUID initiative(UUID ask) {

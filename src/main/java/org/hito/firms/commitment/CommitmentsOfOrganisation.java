@@ -85,7 +85,7 @@ class CommitmentsOfOrganisation implements OrganisationProfileSource {
                 it.commitment().until());
     }
 
-    private String note(CommitmentWithResult it, boolean words) {
+    private String note(CommitmentWithResult it, boolean includeText) {
         Stream<String> promised = Stream.of(
                 initiatives.get(it.initiative()).name(),
                 text("CommitmentKind." + it.commitment().kind()),
@@ -105,7 +105,7 @@ class CommitmentsOfOrganisation implements OrganisationProfileSource {
                                         result.amount(),
                                         Objects.requireNonNullElse(
                                                 it.commitment().currency(), "COP")),
-                        words ? Objects.requireNonNullElse(result.words(), "") : "");
+                        includeText ? Objects.requireNonNullElse(result.words(), "") : "");
         return Stream.concat(promised, became).filter(part -> !part.isEmpty()).collect(Collectors.joining(" · "));
     }
 

@@ -41,8 +41,8 @@ class OpenCommitmentsSummary implements OverviewFollowUps, OpenItemsAtClosure {
     public List<OpenItem> openItems(UUID initiative) {
         List<CommitmentWithResult> all = commitments.of(initiative);
         return Stream.of(CommitmentStatus.RUNNING, CommitmentStatus.TO_TELL)
-                .map(standing ->
-                        all.stream().filter(it -> it.standing() == standing).toList())
+                .map(status ->
+                        all.stream().filter(it -> it.standing() == status).toList())
                 .filter(it -> !it.isEmpty())
                 .map(this::open)
                 .toList();
@@ -57,8 +57,8 @@ class OpenCommitmentsSummary implements OverviewFollowUps, OpenItemsAtClosure {
                                         it.by().name() + ", " + it.commitment().description())));
     }
 
-    private static long count(List<CommitmentWithResult> all, CommitmentStatus standing) {
-        return all.stream().filter(it -> it.standing() == standing).count();
+    private static long count(List<CommitmentWithResult> all, CommitmentStatus status) {
+        return all.stream().filter(it -> it.standing() == status).count();
     }
 
     private String text(String key, Object... args) {

@@ -27,7 +27,7 @@ import tools.jackson.databind.json.JsonMapper;
         notice = "encounter.correct-contact.done")
 @CommandForm(title = "encounter.correct-contact", branching = true)
 @Irreversible(value = "confirm.remove-result", field = "action", option = "REMOVE")
-class CorrectContact extends CorrectResult<AgreedContact, CorrectContactForm> {
+class CorrectContact extends CorrectFirmEventResult<AgreedContact, CorrectContactForm> {
     private final JsonMapper json;
 
     CorrectContact(

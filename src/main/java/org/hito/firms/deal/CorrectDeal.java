@@ -29,7 +29,7 @@ import tools.jackson.databind.node.ObjectNode;
         notice = "encounter.correct-deal.done")
 @CommandForm(title = "encounter.correct-deal", branching = true)
 @Irreversible(value = "confirm.remove-result", field = "action", option = "REMOVE")
-class CorrectDeal extends CorrectResult<Deal, CorrectDealForm> {
+class CorrectDeal extends CorrectFirmEventResult<Deal, CorrectDealForm> {
     private static final Map<String, String> BY_FIRM = Map.of("buyer", "=true", "what", "=true");
 
     CorrectDeal(FirmEvents firmEvents, FirmEventChanges changes, DealParties firms, DealTable table) {

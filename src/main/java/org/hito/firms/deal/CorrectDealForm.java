@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param buyer also null, like {@code what}, if the firm did not name the buyer
  */
 record CorrectDealForm(
-        CorrectResult.Action action,
+        CorrectFirmEventResult.Action action,
         @Nullable String seller,
         @Nullable String buyer,
         @Nullable String what,
@@ -18,4 +18,4 @@ record CorrectDealForm(
         @Nullable String currency,
         @Nullable LocalDate day,
         String grounds)
-        implements CorrectResult.Correction {}
+        implements CorrectFirmEventResult.Correction {}

@@ -107,7 +107,7 @@ class CorrectDirectDeal implements FormCommand<Deal, Deal>, SubjectLoader<Deal>,
     @Override
     public Deal execute(Deal before, FormInput input) {
         DirectDealForm form = input.validate(DirectDealForm.class);
-        if (form.action() == CorrectResult.Action.REMOVE) {
+        if (form.action() == CorrectFirmEventResult.Action.REMOVE) {
             table.removeDeal(before.id());
             auditLog.direct(DealAuditWriter.DIRECT_REMOVED, before, form.grounds());
             return before;

@@ -50,9 +50,9 @@ class DealTable {
     record Opinion(UUID firm, Contentment content, Instant at) {}
 
     /** Newest first, like the following queries. */
-    List<Deal> of(UUID encounter) {
-        return RequestCache.read(new Of(encounter), () -> jdbc.sql(DEALS + " WHERE d.encounter = ?" + NEWEST)
-                .param(encounter)
+    List<Deal> of(UUID firmEventId) {
+        return RequestCache.read(new Of(firmEventId), () -> jdbc.sql(DEALS + " WHERE d.encounter = ?" + NEWEST)
+                .param(firmEventId)
                 .query(DEAL)
                 .list());
     }
@@ -91,9 +91,9 @@ class DealTable {
                 .list();
     }
 
-    List<AgreedContact> contacts(UUID encounter) {
+    List<AgreedContact> contacts(UUID firmEventId) {
         return jdbc.sql(CONTACTS + " WHERE c.encounter = ? ORDER BY c.at, c.id")
-                .param(encounter)
+                .param(firmEventId)
                 .query(CONTACT)
                 .list();
     }
@@ -134,14 +134,14 @@ class DealTable {
                 .update();
     }
 
-    void add(UUID encounter, AgreedContact it, UUID person) {
+    void add(UUID firmEventId, AgreedContact it, UUID person) {
         jdbc.sql(
                         """
                         INSERT INTO encounter_contact (id, encounter, firm, other, other_name, agreed, person, at)
                         VALUES (?, ?, ?, ?, ?, ?, ?, ?)
                         """)
                 .param(it.id())
-                .param(encounter)
+                .param(firmEventId)
                 .param(it.firm().id())
                 .param(it.other().id())
                 .param(it.other().name())

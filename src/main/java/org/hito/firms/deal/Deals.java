@@ -25,8 +25,8 @@ public class Deals {
     }
 
     /** Newest first. */
-    public List<Deal> of(UUID encounter) {
-        return table.of(firmEvents.get(encounter).id());
+    public List<Deal> of(UUID firmEventId) {
+        return table.of(firmEvents.get(firmEventId).id());
     }
 
     /** With and without an event, newest first. */
@@ -41,8 +41,8 @@ public class Deals {
     }
 
     /** In the order in which they were recorded. */
-    public List<AgreedContact> contacts(UUID encounter) {
-        return table.contacts(firmEvents.get(encounter).id());
+    public List<AgreedContact> contacts(UUID firmEventId) {
+        return table.contacts(firmEvents.get(firmEventId).id());
     }
 
     /** Returns a firm's sales in the initiatives whose work the current user may see. */

@@ -24,14 +24,14 @@ class DealsAsEventProof implements FirmEventProof {
     }
 
     @Override
-    public List<String> of(UUID encounter) {
+    public List<String> of(UUID firmEventId) {
         return Stream.concat(
                         describe(
                                 "encounter.proof.contacts",
-                                table.contacts(encounter).stream().map(AgreedContact::firm)),
+                                table.contacts(firmEventId).stream().map(AgreedContact::firm)),
                         describe(
                                 "encounter.proof.deals",
-                                table.of(encounter).stream().map(Deal::seller)))
+                                table.of(firmEventId).stream().map(Deal::seller)))
                 .toList();
     }
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * has nothing else.
  */
 record DirectDealForm(
-        CorrectResult.@Nullable Action action,
+        CorrectFirmEventResult.@Nullable Action action,
         @Nullable DealChannel channel,
         @Nullable String seller,
         @Nullable String buyer,

@@ -80,24 +80,24 @@ public class SalesFollowUp implements FirmQuestionType {
      * @return whether they will be asked again
      */
     @Transactional(propagation = Propagation.MANDATORY)
-    public boolean askAll(UUID encounter) {
-        FirmEvent it = firmEvents.known(encounter);
+    public boolean askAll(UUID firmEventId) {
+        FirmEvent it = firmEvents.known(firmEventId);
         if (followUpSchedule.onHold(it)) {
             return true;
         }
-        Set<UUID> met = table.contacts(encounter).stream()
+        Set<UUID> met = table.contacts(firmEventId).stream()
                 .map(contact -> contact.firm().id())
                 .collect(Collectors.toSet());
-        table.of(encounter).forEach(deal -> met.add(deal.seller().id()));
-        Map<String, String> told =
+        table.of(firmEventId).forEach(deal -> met.add(deal.seller().id()));
+        Map<String, String> messageArguments =
                 Map.of("name", it.name(), "when", it.firstDay().toString());
-        List<Guest> guests = firmEvents.guests(encounter);
-        GuestStatus there = guests.stream().anyMatch(Guest::wasThere) ? GuestStatus.CAME : GuestStatus.COMING;
+        List<Guest> guests = firmEvents.guests(firmEventId);
+        GuestStatus attendingStatus = guests.stream().anyMatch(Guest::wasThere) ? GuestStatus.CAME : GuestStatus.COMING;
         guests.stream()
                 .filter(guest ->
-                        guest.standing() == there || met.contains(guest.firm().id()))
+                        guest.standing() == attendingStatus || met.contains(guest.firm().id()))
                 .forEach(guest -> ask.askAboutEvent(
-                        encounter, it.initiative(), guest.firm(), FirmQuestionKind.SALES, "SALES", told));
+                        firmEventId, it.initiative(), guest.firm(), FirmQuestionKind.SALES, "SALES", messageArguments));
         return followUpSchedule.countFollowUp(it);
     }
 

@@ -10,7 +10,7 @@ import org.springframework.stereotype.Component;
 
 /**
  * Declares the record type (entity metadata) for firms' entries in the business directory. Firms read them only through
- * {@link OwnDirectory}.
+ * {@link FirmAccountDirectory}.
  */
 @Component
 class ListingRecords implements RecordDeclaration {

@@ -2,7 +2,7 @@ package org.hito.firms.directory;
 
 import org.hito.command.CommandRoute;
 import org.hito.command.Edit;
-import org.hito.firms.directory.OwnDirectory.Participant;
+import org.hito.firms.directory.FirmAccountDirectory.Participant;
 import org.hito.identity.OpenToFirms;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.CommandForm;

@@ -4,7 +4,7 @@ import java.util.Objects;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.Irreversible;
-import org.hito.firms.directory.OwnDirectory.Participant;
+import org.hito.firms.directory.FirmAccountDirectory.Participant;
 import org.hito.identity.OpenToFirms;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;

@@ -109,17 +109,17 @@ public class CheckInGuests implements InputCommand<FirmEvent, CheckInRequest, Ch
         if (!marks.isEmpty()) {
             firmEvents.begun(it).require();
         }
-        UUID encounter = it.id();
+        UUID firmEventId = it.id();
         Set<UUID> known =
-                guests.of(encounter).stream().map(guest -> guest.firm().id()).collect(Collectors.toSet());
+                guests.of(firmEventId).stream().map(guest -> guest.firm().id()).collect(Collectors.toSet());
         Instant now = clock.instant();
         long changed = marks.stream()
-                .filter(mark -> guests.mark(encounter, firm(it, mark, known), mark.came(), now.minus(mark.ago())))
+                .filter(mark -> guests.mark(firmEventId, firm(it, mark, known), mark.came(), now.minus(mark.ago())))
                 .count();
         if (changed > 0) {
             auditLog.checkedIn(it, (int) changed);
         }
-        return new Guests(guests.of(encounter));
+        return new Guests(guests.of(firmEventId));
     }
 
     private static List<Mark> marks(List<CheckInRequest.CheckInMark> sent, InputCheck check) {
@@ -147,9 +147,9 @@ public class CheckInGuests implements InputCommand<FirmEvent, CheckInRequest, Ch
         }
         String name = String.valueOf(mark.name()).strip();
         UUID meant = register.resolve(it.initiative(), name).orElse(null);
-        boolean there = register.of(it.initiative()).stream()
-                .anyMatch(actor -> actor.organisation().equals(meant));
-        UUID firm = meant != null && there ? meant : registered(it, name);
+        boolean isParticipant = register.of(it.initiative()).stream()
+                .anyMatch(participant -> participant.organisation().equals(meant));
+        UUID firm = meant != null && isParticipant ? meant : registered(it, name);
         guests.addUnannounced(it.id(), firm);
         return firm;
     }

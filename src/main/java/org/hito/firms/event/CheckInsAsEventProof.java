@@ -10,19 +10,19 @@ import org.springframework.stereotype.Component;
 @Order(1)
 class CheckInsAsEventProof implements FirmEventProof {
     private final GuestTable guests;
-    private final FirmEventTexts words;
+    private final FirmEventTexts eventTexts;
 
-    CheckInsAsEventProof(GuestTable guests, FirmEventTexts words) {
+    CheckInsAsEventProof(GuestTable guests, FirmEventTexts eventTexts) {
         this.guests = guests;
-        this.words = words;
+        this.eventTexts = eventTexts;
     }
 
     @Override
-    public List<String> of(UUID encounter) {
-        List<String> seen = guests.of(encounter).stream()
+    public List<String> of(UUID firmEventId) {
+        List<String> seen = guests.of(firmEventId).stream()
                 .filter(Guest::wasThere)
                 .map(it -> it.firm().name())
                 .toList();
-        return seen.isEmpty() ? List.of() : List.of(words.text("encounter.proof.seen", String.join(", ", seen)));
+        return seen.isEmpty() ? List.of() : List.of(eventTexts.text("encounter.proof.seen", String.join(", ", seen)));
     }
 }

@@ -27,7 +27,7 @@ public class ConcludeFirmEvent {
     private final GuestNotifier tell;
     private final List<FirmEventProof> proofs;
     private final ClosureOutcomes settled;
-    private final FirmEventTexts words;
+    private final FirmEventTexts eventTexts;
     private final FirmEventAuditWriter auditLog;
     private final Processes processes;
 
@@ -38,7 +38,7 @@ public class ConcludeFirmEvent {
             GuestNotifier tell,
             List<FirmEventProof> proofs,
             ClosureOutcomes settled,
-            FirmEventTexts words,
+            FirmEventTexts eventTexts,
             FirmEventAuditWriter auditLog,
             Processes processes) {
         this.table = table;
@@ -47,32 +47,32 @@ public class ConcludeFirmEvent {
         this.tell = tell;
         this.proofs = proofs;
         this.settled = settled;
-        this.words = words;
+        this.eventTexts = eventTexts;
         this.auditLog = auditLog;
         this.processes = processes;
     }
 
     /** Rejects the answer "did not take place" if firms checked in or made sales there. The error names them. */
-    public List<FieldError> notHeld(UUID encounter, String field) {
-        String proof = proof(encounter);
+    public List<FieldError> notHeld(UUID firmEventId, String field) {
+        String proof = proof(firmEventId);
         return proof.isEmpty()
                 ? List.of()
                 : List.of(new FieldError(field, "option", Map.of("kind", "took-place", "example", proof)));
     }
 
     /** Describes who checked in or made a sale; empty if nobody did. */
-    String proof(UUID encounter) {
-        return proofs.stream().flatMap(it -> it.of(encounter).stream()).collect(Collectors.joining(" "));
+    String proof(UUID firmEventId) {
+        return proofs.stream().flatMap(it -> it.of(firmEventId).stream()).collect(Collectors.joining(" "));
     }
 
     @Transactional(propagation = Propagation.MANDATORY)
-    public void execute(UUID encounter, boolean held, String summary) {
-        FirmEvent it = table.lock(encounter);
+    public void execute(UUID firmEventId, boolean held, String summary) {
+        FirmEvent it = table.lock(firmEventId);
         FirmEventStatus status = held ? FirmEventStatus.TOOK_PLACE : FirmEventStatus.CALLED_OFF;
-        table.conclude(encounter, status, summary.strip());
+        table.conclude(firmEventId, status, summary.strip());
         if (held) {
-            questions.cancelAboutEvent(encounter);
-            guests.markRestAbsent(encounter);
+            questions.cancelAboutEvent(firmEventId);
+            guests.markRestAbsent(firmEventId);
         } else {
             tell.calledOff(it, summary);
         }
@@ -93,7 +93,7 @@ public class ConcludeFirmEvent {
             ClosureOutcome how = settled.of(event.initiative(), it.id());
             if (it.open() && (how == null || how.fate() != ClosureOutcome.Fate.HANDED_OVER)) {
                 // an event with check-ins or sales did take place
-                execute(it.id(), !proof(it.id()).isEmpty(), words.text("encounter.ended-with-initiative"));
+                execute(it.id(), !proof(it.id()).isEmpty(), eventTexts.text("encounter.ended-with-initiative"));
             }
         }
     }

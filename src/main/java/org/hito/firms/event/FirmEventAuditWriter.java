@@ -34,13 +34,13 @@ class FirmEventAuditWriter {
                 .with("rules", it.rules() == null || it.rules().isBlank() ? null : it.rules()));
     }
 
-    /** @param told the changed result's id and current terms */
-    void changed(FirmEvent it, FirmEventChange change, Map<String, @Nullable Object> told) {
+    /** @param details the changed result's id and current terms */
+    void changed(FirmEvent it, FirmEventChange change, Map<String, @Nullable Object> details) {
         AuditEntry entry = about(it, event(change)).with("what", change.name());
         for (ChangedAnswer answer : change.answers()) {
             entry = entry.changed(answer.key(), answer.before(), answer.after());
         }
-        for (Map.Entry<String, @Nullable Object> one : told.entrySet()) {
+        for (Map.Entry<String, @Nullable Object> one : details.entrySet()) {
             entry = entry.with(one.getKey(), one.getValue());
         }
         auditLog.record(entry.with("grounds", change.grounds()));

@@ -40,9 +40,9 @@ public class FirmEventChanges {
     }
 
     /** Newest first. */
-    public List<FirmEventChange> of(UUID encounter) {
+    public List<FirmEventChange> of(UUID firmEventId) {
         return jdbc.sql("SELECT * FROM encounter_change WHERE encounter = ? ORDER BY at DESC, id")
-                .param(encounter)
+                .param(firmEventId)
                 .query(ROW)
                 .list();
     }
@@ -52,7 +52,7 @@ public class FirmEventChanges {
      *
      * @param before the values by key, in display order
      * @param after null for a removal
-     * @param told the result's id and current terms, for the audit entry; empty for the event itself
+     * @param details the result's id and current terms, for the audit entry; empty for the event itself
      */
     @Transactional(propagation = Propagation.MANDATORY)
     public FirmEventChange keep(
@@ -61,7 +61,7 @@ public class FirmEventChanges {
             String name,
             Map<String, @Nullable String> before,
             @Nullable Map<String, @Nullable String> after,
-            Map<String, @Nullable Object> told,
+            Map<String, @Nullable Object> details,
             String grounds) {
         List<ChangedAnswer> answers = new ArrayList<>();
         before.forEach((key, old) -> {
@@ -98,7 +98,7 @@ public class FirmEventChanges {
                 .param(made.person())
                 .param(Timestamp.from(made.at()))
                 .update();
-        auditLog.changed(firmEvent, made, told);
+        auditLog.changed(firmEvent, made, details);
         return made;
     }
 }

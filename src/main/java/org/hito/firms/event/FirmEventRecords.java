@@ -96,7 +96,7 @@ class FirmEventRecords implements RecordDeclaration {
     }
 
     @Bean
-    static RowCorrections eventRegister(Registers registers, TeamAccess team, FirmEventCorrections corrections) {
+    static RowCorrections eventRegister(Registers registers, TeamAccess team, FirmEventCorrectionGuard corrections) {
         return registers
                 .corrections("event")
                 .titledBy("it.name")

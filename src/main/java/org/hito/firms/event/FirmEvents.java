@@ -104,12 +104,12 @@ public class FirmEvents implements SubjectLoader<FirmEvent> {
     }
 
     /** Sorted by name. */
-    public List<Guest> guests(UUID encounter) {
-        return guests.of(encounter);
+    public List<Guest> guests(UUID firmEventId) {
+        return guests.of(firmEventId);
     }
 
-    public List<Meeting> meetings(UUID encounter) {
-        return meetings.of(encounter);
+    public List<Meeting> meetings(UUID firmEventId) {
+        return meetings.of(firmEventId);
     }
 
     /** Whether the current user may see the dealings between an initiative's firms. */

@@ -41,8 +41,8 @@ public class GuestNotifier {
 
     /** Invites the whole guest list. */
     @Transactional(propagation = Propagation.MANDATORY)
-    public void invite(UUID encounter) {
-        invite(table.lock(encounter), guests.of(encounter));
+    public void invite(UUID firmEventId) {
+        invite(table.lock(firmEventId), guests.of(firmEventId));
     }
 
     /** Sends nothing if the event is over. */
@@ -76,9 +76,9 @@ public class GuestNotifier {
         Map<UUID, FirmQuestion> open = dropOpenQuestions(it);
         for (Guest guest : coming(it)) {
             if (knowsOfInvitation(guest, open.get(guest.firm().id()))) {
-                FirmQuestion told = send(it, guest, "INVITATION_CALLED_OFF", why);
-                if (told.byMail()) {
-                    questions.close(told.id());
+                FirmQuestion message = send(it, guest, "INVITATION_CALLED_OFF", why);
+                if (message.byMail()) {
+                    questions.close(message.id());
                 }
             }
         }
@@ -88,9 +88,9 @@ public class GuestNotifier {
     @Transactional(propagation = Propagation.MANDATORY)
     void removed(FirmEvent it, Guest guest, List<FirmQuestion> open, String why) {
         if (knowsOfInvitation(guest, open.stream().findFirst().orElse(null))) {
-            FirmQuestion told = send(it, guest, "INVITATION_TAKEN_BACK", why);
-            if (told.byMail()) {
-                questions.close(told.id());
+            FirmQuestion message = send(it, guest, "INVITATION_TAKEN_BACK", why);
+            if (message.byMail()) {
+                questions.close(message.id());
             }
         }
     }
@@ -129,14 +129,14 @@ public class GuestNotifier {
     }
 
     private FirmQuestion send(FirmEvent it, Guest guest, String letter, String why) {
-        Map<String, String> told = new HashMap<>(Map.of(
+        Map<String, String> message = new HashMap<>(Map.of(
                 "name", it.name(),
                 "when", when(it),
                 "place", it.place(),
                 "purpose", FirmEventTexts.sentence(it.purpose())));
         if (!why.isEmpty()) {
-            told.put("why", FirmEventTexts.sentence(why));
+            message.put("why", FirmEventTexts.sentence(why));
         }
-        return ask.askAboutEvent(it.id(), it.initiative(), guest.firm(), FirmQuestionKind.INVITATION, letter, told);
+        return ask.askAboutEvent(it.id(), it.initiative(), guest.firm(), FirmQuestionKind.INVITATION, letter, message);
     }
 }

@@ -41,10 +41,10 @@ class GuestTable {
     }
 
     /** Sorted by name. */
-    List<Guest> of(UUID encounter) {
+    List<Guest> of(UUID firmEventId) {
         return RequestCache.read(
-                new Of(encounter),
-                () -> jdbc.sql(SELECT + " WHERE g.encounter = ?" + ORDER).param(encounter).query(ROW).list().stream()
+                new Of(firmEventId),
+                () -> jdbc.sql(SELECT + " WHERE g.encounter = ?" + ORDER).param(firmEventId).query(ROW).list().stream()
                         .sorted(Comparator.comparing(
                                 (Guest it) -> it.firm().name().toLowerCase(java.util.Locale.ROOT)))
                         .toList());
@@ -95,66 +95,66 @@ class GuestTable {
                 .list();
     }
 
-    Optional<Guest> find(UUID encounter, UUID firm) {
-        return of(encounter).stream().filter(it -> it.firm().id().equals(firm)).findFirst();
+    Optional<Guest> find(UUID firmEventId, UUID firm) {
+        return of(firmEventId).stream().filter(it -> it.firm().id().equals(firm)).findFirst();
     }
 
-    void invite(UUID encounter, Collection<UUID> firms) {
+    void invite(UUID firmEventId, Collection<UUID> firms) {
         firms.forEach(
                 firm -> jdbc.sql("INSERT INTO encounter_guest (encounter, firm) VALUES (?, ?) ON CONFLICT DO NOTHING")
-                        .params(encounter, firm)
+                        .params(firmEventId, firm)
                         .update());
     }
 
     void answer(
-            UUID encounter, UUID firm, GuestAnswer answer, @Nullable String who, @Nullable String wish, Instant at) {
+            UUID firmEventId, UUID firm, GuestAnswer answer, @Nullable String who, @Nullable String wish, Instant at) {
         jdbc.sql("UPDATE encounter_guest SET answer = :answer, who = :who, wish = :wish, answered_at = :at"
                         + " WHERE encounter = :encounter AND " + FIRM)
                 .param("answer", answer.name())
                 .param("who", who)
                 .param("wish", wish)
                 .param("at", Timestamp.from(at))
-                .param("encounter", encounter)
+                .param("encounter", firmEventId)
                 .param("firm", firm)
                 .update();
     }
 
     /** Removes a firm that was invited by mistake. */
-    void remove(UUID encounter, UUID firm) {
+    void remove(UUID firmEventId, UUID firm) {
         jdbc.sql("DELETE FROM encounter_guest WHERE encounter = :encounter AND " + FIRM)
-                .param("encounter", encounter)
+                .param("encounter", firmEventId)
                 .param("firm", firm)
                 .update();
     }
 
     /** Adds a firm that came without an invitation. */
-    void addUnannounced(UUID encounter, UUID firm) {
+    void addUnannounced(UUID firmEventId, UUID firm) {
         jdbc.sql(
                         """
                         INSERT INTO encounter_guest (encounter, firm, unannounced) VALUES (?, ?, true) ON CONFLICT DO NOTHING
                         """)
-                .params(encounter, firm)
+                .params(firmEventId, firm)
                 .update();
     }
 
     /** If the event had a check-in, marks all unmarked guests as absent. A phone that syncs later can still override this. */
-    void markRestAbsent(UUID encounter) {
+    void markRestAbsent(UUID firmEventId) {
         jdbc.sql(
                         """
                         UPDATE encounter_guest g SET came = false WHERE encounter = ? AND came IS NULL
                           AND EXISTS (SELECT 1 FROM encounter_guest WHERE encounter = g.encounter AND came)
                         """)
-                .param(encounter)
+                .param(firmEventId)
                 .update();
     }
 
     /** Returns false if the firm already has a later mark. */
-    boolean mark(UUID encounter, UUID firm, boolean came, Instant at) {
+    boolean mark(UUID firmEventId, UUID firm, boolean came, Instant at) {
         return jdbc.sql("UPDATE encounter_guest SET came = :came, marked_at = :at WHERE encounter = :encounter AND "
                                 + FIRM + " AND (marked_at IS NULL OR marked_at < :at)")
                         .param("came", came)
                         .param("at", Timestamp.from(at))
-                        .param("encounter", encounter)
+                        .param("encounter", firmEventId)
                         .param("firm", firm)
                         .update()
                 > 0;

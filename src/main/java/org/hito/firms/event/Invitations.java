@@ -38,7 +38,7 @@ public class Invitations implements FirmQuestionType {
     private final MeetingTable meetings;
     private final FirmEventChanges changes;
     private final FirmEventDeadlines deadlines;
-    private final FirmEventTexts words;
+    private final FirmEventTexts eventTexts;
     private final FirmEventAuditWriter auditLog;
     private final CommunityCalendar calendar;
     private final JsonMapper json;
@@ -50,7 +50,7 @@ public class Invitations implements FirmQuestionType {
             MeetingTable meetings,
             FirmEventChanges changes,
             FirmEventDeadlines deadlines,
-            FirmEventTexts words,
+            FirmEventTexts eventTexts,
             FirmEventAuditWriter auditLog,
             CommunityCalendar calendar,
             JsonMapper json,
@@ -60,7 +60,7 @@ public class Invitations implements FirmQuestionType {
         this.meetings = meetings;
         this.changes = changes;
         this.deadlines = deadlines;
-        this.words = words;
+        this.eventTexts = eventTexts;
         this.auditLog = auditLog;
         this.calendar = calendar;
         this.json = json;
@@ -116,12 +116,12 @@ public class Invitations implements FirmQuestionType {
 
     /** Returns the firm's previous reply, which it may change. */
     private ObjectNode reply(FirmQuestion question) {
-        ObjectNode said = json.createObjectNode();
-        guest(question).filter(it -> it.answer() != null).ifPresent(it -> said.put(
+        ObjectNode previousReply = json.createObjectNode();
+        guest(question).filter(it -> it.answer() != null).ifPresent(it -> previousReply.put(
                         "coming", String.valueOf(it.answer()))
                 .put("who", it.who())
                 .put("wish", it.wish()));
-        return said;
+        return previousReply;
     }
 
     private Optional<Guest> guest(FirmQuestion question) {
@@ -145,45 +145,45 @@ public class Invitations implements FirmQuestionType {
     @Override
     public List<ContextLine> context(FirmQuestion question) {
         FirmEvent it = firmEvent(question);
-        List<ContextLine> told = new ArrayList<>();
+        List<ContextLine> contextLines = new ArrayList<>();
         if (it.status() == FirmEventStatus.CALLED_OFF) {
-            told.add(context("encounter.called-off", Objects.requireNonNullElse(it.summary(), "")));
+            contextLines.add(context("encounter.called-off", Objects.requireNonNullElse(it.summary(), "")));
         } else if (guest(question).isEmpty()) {
-            told.add(context("encounter.taken-off", words.text("encounter.taken-off.text")));
+            contextLines.add(context("encounter.taken-off", eventTexts.text("encounter.taken-off.text")));
         }
         changes.of(it.id()).stream()
                 .filter(change ->
                         change.about() == About.ENCOUNTER && !change.at().isBefore(question.askedAt()))
                 .findFirst()
-                .ifPresent(change -> told.add(context("encounter.what-changed", words.describeChange(change))));
-        told.add(new ContextLine(words.text("EncounterKind." + it.kind()), it.name(), "/encounters/" + it.id()));
-        told.add(context("encounter.when", words.days(it) + " · " + it.place()));
-        told.add(context("encounter.purpose", it.purpose()));
-        told.add(context("encounter.agenda", it.agenda()));
+                .ifPresent(change -> contextLines.add(context("encounter.what-changed", eventTexts.describeChange(change))));
+        contextLines.add(new ContextLine(eventTexts.text("EncounterKind." + it.kind()), it.name(), "/encounters/" + it.id()));
+        contextLines.add(context("encounter.when", eventTexts.days(it) + " · " + it.place()));
+        contextLines.add(context("encounter.purpose", it.purpose()));
+        contextLines.add(context("encounter.agenda", it.agenda()));
         if (it.rules() != null) {
-            told.add(context("encounter.rules", it.rules()));
+            contextLines.add(context("encounter.rules", it.rules()));
         }
         String met = meetings.of(it.id()).stream()
                 .filter(meeting -> it.status() != FirmEventStatus.CALLED_OFF
                         && meeting.has(question.firm().id()))
-                .map(meeting -> words.text("encounter.turn", meeting.turn()) + ": " + partner(meeting, question.firm()))
+                .map(meeting -> eventTexts.text("encounter.turn", meeting.turn()) + ": " + partner(meeting, question.firm()))
                 .collect(Collectors.joining("\n"));
         if (!met.isEmpty()) {
-            told.add(context("encounter.your-meetings", met));
+            contextLines.add(context("encounter.your-meetings", met));
         }
         guest(question)
                 .filter(guest -> guest.answer() != null)
-                .ifPresent(guest -> told.add(context("encounter.your-answer", answer(guest))));
-        return told;
+                .ifPresent(guest -> contextLines.add(context("encounter.your-answer", answer(guest))));
+        return contextLines;
     }
 
     private ContextLine context(String title, String text) {
-        return new ContextLine(words.text(title), text, null);
+        return new ContextLine(eventTexts.text(title), text, null);
     }
 
     private String answer(Guest guest) {
         return Stream.of(
-                        words.text("encounter.answer." + guest.answer()),
+                        eventTexts.text("encounter.answer." + guest.answer()),
                         Objects.requireNonNullElse(guest.who(), ""),
                         Objects.requireNonNullElse(guest.wish(), ""))
                 .filter(part -> !part.isBlank())

@@ -65,11 +65,11 @@ public class InviteFirms implements FormCommand<FirmEvent, PageOf<Guest>> {
     }
 
     private List<FormOption> others(FirmEvent it) {
-        Set<String> there = guests.of(it.id()).stream()
+        Set<String> alreadyInvited = guests.of(it.id()).stream()
                 .map(guest -> guest.firm().id().toString())
                 .collect(Collectors.toSet());
         return register.firms(it.initiative()).stream()
-                .filter(firm -> !there.contains(firm.value()))
+                .filter(firm -> !alreadyInvited.contains(firm.value()))
                 .toList();
     }
 

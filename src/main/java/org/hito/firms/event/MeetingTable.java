@@ -25,7 +25,7 @@ class MeetingTable {
         this.jdbc = jdbc;
     }
 
-    List<Meeting> of(UUID encounter) {
+    List<Meeting> of(UUID firmEventId) {
         List<Planned> rows = jdbc.sql(
                         """
                         SELECT a.id AS one_id, a.name AS one_name, b.id AS other_id, b.name AS other_name, m.why
@@ -34,11 +34,11 @@ class MeetingTable {
                                 + SurvivingOrganisationSql.join("a", "m.one")
                                 + SurvivingOrganisationSql.join("b", "m.other")
                                 + "WHERE m.encounter = ? AND a.id <> b.id ORDER BY m.position")
-                .param(encounter)
+                .param(firmEventId)
                 .query(ROW)
                 .list();
-        List<Integer> turns = Turns.of(rows.stream()
-                .map(it -> new Turns.Pair(it.one().id(), it.other().id()))
+        List<Integer> turns = MeetingSlots.of(rows.stream()
+                .map(it -> new MeetingSlots.Pair(it.one().id(), it.other().id()))
                 .toList());
         return IntStream.range(0, rows.size())
                 .mapToObj(it -> new Meeting(
@@ -50,21 +50,21 @@ class MeetingTable {
     }
 
     /** Deletes a firm's meetings. The remaining ones move to earlier slots. */
-    void removeFirm(UUID encounter, UUID firm) {
+    void removeFirm(UUID firmEventId, UUID firm) {
         jdbc.sql("DELETE FROM encounter_meeting WHERE encounter = ? AND ? IN (one, other)")
-                .params(encounter, firm)
+                .params(firmEventId, firm)
                 .update();
     }
 
-    void replace(UUID encounter, List<PlanMeetingsForm.Row> rows) {
+    void replace(UUID firmEventId, List<PlanMeetingsForm.Row> rows) {
         jdbc.sql("DELETE FROM encounter_meeting WHERE encounter = ?")
-                .param(encounter)
+                .param(firmEventId)
                 .update();
         for (int i = 0; i < rows.size(); i++) {
             PlanMeetingsForm.Row row = rows.get(i);
             jdbc.sql("INSERT INTO encounter_meeting (encounter, position, one, other, why) VALUES (?, ?, ?, ?, ?)")
                     .params(
-                            encounter,
+                            firmEventId,
                             i,
                             UUID.fromString(row.one()),
                             UUID.fromString(row.other()),

@@ -121,9 +121,9 @@ public class PlanMeetings implements FormCommand<FirmEvent, PageOf<Meeting>>, Ed
     }
 
     @Transactional(propagation = Propagation.MANDATORY)
-    public void keep(UUID encounter, PlanMeetingsForm form) {
-        FirmEvent it = table.lock(encounter);
-        meetings.replace(encounter, form.rows());
+    public void keep(UUID firmEventId, PlanMeetingsForm form) {
+        FirmEvent it = table.lock(firmEventId);
+        meetings.replace(firmEventId, form.rows());
         auditLog.planned(it, form.rows().size());
     }
 }

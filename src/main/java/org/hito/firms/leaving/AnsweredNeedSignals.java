@@ -51,7 +51,7 @@ class AnsweredNeedSignals implements EngagementSignalSource {
         if (outcome == null) {
             return Stream.of(got);
         }
-        EngagementSignal said = new EngagementSignal(
+        EngagementSignal answerSignal = new EngagementSignal(
                 firm.id(),
                 switch (outcome.content()) {
                     case CONTENT, PARTLY -> Kind.CONTENT;
@@ -59,6 +59,6 @@ class AnsweredNeedSignals implements EngagementSignalSource {
                     case NOT_TAKEN -> Kind.SAID_NO;
                 },
                 calendar.dayOf(outcome.at()));
-        return said.kind() == Kind.SAID_NO ? Stream.of(said) : Stream.of(got, said);
+        return answerSignal.kind() == Kind.SAID_NO ? Stream.of(answerSignal) : Stream.of(got, answerSignal);
     }
 }

@@ -24,7 +24,7 @@ class LegacyNeedsMigration {
 
     private final JdbcClient jdbc;
     private final FormEntries entries;
-    private final PhaseNeeds needs;
+    private final FormNeedsSynchroniser needs;
     private final CommunityCalendar calendar;
     private final CurrentUser currentUser;
     private final TransactionTemplate transaction;
@@ -32,7 +32,7 @@ class LegacyNeedsMigration {
     LegacyNeedsMigration(
             JdbcClient jdbc,
             FormEntries entries,
-            PhaseNeeds needs,
+            FormNeedsSynchroniser needs,
             CommunityCalendar calendar,
             CurrentUser currentUser,
             TransactionTemplate transaction) {
@@ -75,16 +75,16 @@ class LegacyNeedsMigration {
     /** Older forms may lack fields that current ones require. */
     private void migrate(PendingForm it, FormEntry entry) {
         boolean commitments = it.form().equals(NeedsReported.COMMITMENTS_FORM);
-        List<PhaseNeeds.NeedRow> told = entry.data()
+        List<FormNeedsSynchroniser.NeedRow> needRows = entry.data()
                 .path(commitments ? "bottlenecks" : "beneficiaries")
                 .valueStream()
-                .map(row -> new PhaseNeeds.NeedRow(
+                .map(row -> new FormNeedsSynchroniser.NeedRow(
                         row.path(commitments ? "bottleneck" : "need").asString(""),
                         row.path(commitments ? "reportedBy" : "name").asString(""),
                         area(row.path("area").asString(""))))
                 .filter(needRow -> !needRow.what().isBlank())
                 .toList();
-        needs.syncWithForm(it.initiative(), it.form(), told, calendar.dayOf(entry.at()));
+        needs.syncWithForm(it.initiative(), it.form(), needRows, calendar.dayOf(entry.at()));
     }
 
     private static @Nullable NeedArea area(String name) {

@@ -108,8 +108,8 @@ public class LeaveNetwork implements FormCommand<FirmNetwork, None> {
     }
 
     /** Shortens the description to its first line, enough to identify the activity. */
-    private static String brief(String words) {
-        String line = words.strip().lines().findFirst().orElse("").replaceAll("[.\\s]+$", "");
+    private static String brief(String text) {
+        String line = text.strip().lines().findFirst().orElse("").replaceAll("[.\\s]+$", "");
         return line.codePointCount(0, line.length()) <= LONGEST
                 ? line
                 : line.substring(0, line.offsetByCodePoints(0, LONGEST)).stripTrailing() + "…";

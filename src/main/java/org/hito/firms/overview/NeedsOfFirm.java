@@ -59,11 +59,11 @@ class NeedsOfFirm implements OrganisationProfileSource {
                         .toList()));
     }
 
-    private Optional<Figure> counted(List<Need> all, NeedStatus standing) {
-        long number = all.stream().filter(it -> it.standing() == standing).count();
+    private Optional<Figure> counted(List<Need> all, NeedStatus status) {
+        long number = all.stream().filter(it -> it.standing() == status).count();
         return number == 0
                 ? Optional.empty()
-                : Optional.of(new Figure(String.valueOf(number), text("business.firm-needs." + standing, number)));
+                : Optional.of(new Figure(String.valueOf(number), text("business.firm-needs." + status, number)));
     }
 
     private Line line(Need it) {
@@ -78,7 +78,7 @@ class NeedsOfFirm implements OrganisationProfileSource {
                 needAnswer == null
                         ? withoutAnswer(it)
                         : Stream.of(Objects.requireNonNullElse(needAnswer.name(), ""), needAnswer.words())
-                                .filter(words -> !words.isEmpty())
+                                .filter(text -> !text.isEmpty())
                                 .collect(Collectors.joining(": ")),
                 it.standing().name(),
                 null,

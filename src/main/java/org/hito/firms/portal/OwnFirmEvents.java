@@ -73,8 +73,8 @@ class OwnFirmEvents {
                 it.open() ? invitation.id() : null);
     }
 
-    private List<OwnMeeting> meetingsOf(UUID encounter, UUID firm) {
-        return firmEvents.meetings(encounter).stream()
+    private List<OwnMeeting> meetingsOf(UUID firmEvent, UUID firm) {
+        return firmEvents.meetings(firmEvent).stream()
                 .filter(it -> it.has(firm))
                 .sorted(Comparator.comparingInt(Meeting::turn))
                 .flatMap(it -> Stream.of(it.one(), it.other())

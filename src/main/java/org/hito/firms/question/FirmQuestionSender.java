@@ -102,37 +102,37 @@ public class FirmQuestionSender {
      * Sends a question about a firm event.
      *
      * @param letter selects the mail text {@code business.mail.<letter>}
-     * @param told the values of the mail's placeholders
+     * @param extraFacts the values of the mail's placeholders
      */
     @Transactional(propagation = Propagation.MANDATORY)
     public FirmQuestion askAboutEvent(
-            UUID encounter,
+            UUID firmEvent,
             UUID initiative,
             Need.Firm firm,
             FirmQuestionKind about,
             String letter,
-            Map<String, String> told) {
-        return ask(initiative, firm, about, new Link(null, encounter, null), letter, told)
+            Map<String, String> extraFacts) {
+        return ask(initiative, firm, about, new Link(null, firmEvent, null), letter, extraFacts)
                 .orElseThrow();
     }
 
     /**
      * Sends a question about another subject, such as a charge.
      *
-     * @param told the values of the mail's placeholders
+     * @param extraFacts the values of the mail's placeholders
      */
     @Transactional(propagation = Propagation.MANDATORY)
     public FirmQuestion askAboutSubject(
-            UUID subject, UUID initiative, Need.Firm firm, FirmQuestionKind about, Map<String, String> told) {
-        return ask(initiative, firm, about, new Link(null, null, subject), told).orElseThrow();
+            UUID subject, UUID initiative, Need.Firm firm, FirmQuestionKind about, Map<String, String> extraFacts) {
+        return ask(initiative, firm, about, new Link(null, null, subject), extraFacts).orElseThrow();
     }
 
     /** Mails a contact who has consented. No reply is expected, and no task to call is created. */
     @Transactional(propagation = Propagation.MANDATORY)
-    void notifyByMail(UUID subject, UUID initiative, Need.Firm firm, FirmQuestionKind about, Map<String, String> told) {
+    void notifyByMail(UUID subject, UUID initiative, Need.Firm firm, FirmQuestionKind about, Map<String, String> extraFacts) {
         reachable(firm, about).ifPresent(it -> {
             Link link = new Link(null, null, subject);
-            send(question(initiative, firm, about, link, it, clock.instant()), it, about.name(), told);
+            send(question(initiative, firm, about, link, it, clock.instant()), it, about.name(), extraFacts);
         });
     }
 
@@ -170,8 +170,8 @@ public class FirmQuestionSender {
     }
 
     private Optional<FirmQuestion> ask(
-            UUID initiative, Need.Firm firm, FirmQuestionKind about, Link link, Map<String, String> told) {
-        return ask(initiative, firm, about, link, about.name(), told);
+            UUID initiative, Need.Firm firm, FirmQuestionKind about, Link link, Map<String, String> extraFacts) {
+        return ask(initiative, firm, about, link, about.name(), extraFacts);
     }
 
     private Optional<FirmQuestion> ask(
@@ -180,11 +180,11 @@ public class FirmQuestionSender {
             FirmQuestionKind about,
             Link link,
             String letter,
-            Map<String, String> told) {
+            Map<String, String> extraFacts) {
         Contact contact = reachable(firm, about).orElse(null);
         FirmQuestion asked = question(initiative, firm, about, link, contact, null);
         if (contact != null) {
-            return send(asked, contact, letter, told) ? Optional.of(asked) : Optional.empty();
+            return send(asked, contact, letter, extraFacts) ? Optional.of(asked) : Optional.empty();
         }
         if (!table.add(asked, null)) {
             return Optional.empty();
@@ -195,12 +195,12 @@ public class FirmQuestionSender {
     }
 
     /** Returns false if the firm was already asked. */
-    private boolean send(FirmQuestion asked, Contact to, String letter, Map<String, String> told) {
+    private boolean send(FirmQuestion asked, Contact to, String letter, Map<String, String> extraFacts) {
         String secret = SecretToken.random();
         if (!table.add(asked, secret)) {
             return false;
         }
-        Map<String, String> facts = new HashMap<>(told);
+        Map<String, String> facts = new HashMap<>(extraFacts);
         facts.put("firm", asked.firm().name());
         facts.put("initiative", initiatives.get(asked.initiative()).name());
         mail.write(to, "business.mail." + letter, facts, "/firms/" + secret);

@@ -100,9 +100,9 @@ class FirmQuestionTable {
     }
 
     /** Returns the open questions about a firm event. */
-    List<FirmQuestion> openAbout(UUID encounter) {
+    List<FirmQuestion> openAbout(UUID firmEvent) {
         return jdbc.sql(SELECT + " WHERE q.encounter = ? AND q.closed_at IS NULL ORDER BY q.asked_at, q.id")
-                .param(encounter)
+                .param(firmEvent)
                 .query(ROW)
                 .list();
     }
@@ -116,9 +116,9 @@ class FirmQuestionTable {
     }
 
     /** Includes closed questions. */
-    List<FirmQuestion> aboutFirmEvent(UUID encounter) {
+    List<FirmQuestion> aboutFirmEvent(UUID firmEvent) {
         return jdbc.sql(SELECT + " WHERE q.encounter = ?")
-                .param(encounter)
+                .param(firmEvent)
                 .query(ROW)
                 .list();
     }

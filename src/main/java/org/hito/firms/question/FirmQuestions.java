@@ -63,8 +63,8 @@ public class FirmQuestions {
     }
 
     /** The unanswered questions about a firm event. */
-    public List<FirmQuestion> openAbout(UUID encounter) {
-        return table.openAbout(encounter);
+    public List<FirmQuestion> openAbout(UUID firmEvent) {
+        return table.openAbout(firmEvent);
     }
 
     /** Returns the open questions about a charge. */
@@ -95,16 +95,16 @@ public class FirmQuestions {
 
     /** Closes one firm's open questions about an event. */
     @Transactional(propagation = Propagation.MANDATORY)
-    public List<FirmQuestion> cancelAboutEvent(UUID encounter, UUID firm) {
-        return cancelAboutEvent(table.openAbout(encounter).stream()
+    public List<FirmQuestion> cancelAboutEvent(UUID firmEvent, UUID firm) {
+        return cancelAboutEvent(table.openAbout(firmEvent).stream()
                 .filter(it -> it.firm().id().equals(firm))
                 .toList());
     }
 
     /** Closes and returns the open questions about a firm event. Their links still show the current state. */
     @Transactional(propagation = Propagation.MANDATORY)
-    public List<FirmQuestion> cancelAboutEvent(UUID encounter) {
-        return cancelAboutEvent(table.openAbout(encounter));
+    public List<FirmQuestion> cancelAboutEvent(UUID firmEvent) {
+        return cancelAboutEvent(table.openAbout(firmEvent));
     }
 
     private List<FirmQuestion> cancelAboutEvent(List<FirmQuestion> open) {

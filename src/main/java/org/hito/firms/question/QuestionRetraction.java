@@ -36,8 +36,8 @@ public class QuestionRetraction {
 
     /** The rows stay, because they are parts of the event and are annulled with it. */
     @Transactional(propagation = Propagation.MANDATORY)
-    public void ofFirmEvent(UUID encounter) {
-        table.aboutFirmEvent(encounter).forEach(this::retract);
+    public void ofFirmEvent(UUID firmEvent) {
+        table.aboutFirmEvent(firmEvent).forEach(this::retract);
     }
 
     void retract(FirmQuestion question) {

@@ -17,13 +17,13 @@ public class FreeServiceLimit {
 
     private final FreeServiceWindowMonths months;
     private final DeliveryTable deliveries;
-    private final OverrideTable overrides;
+    private final ServiceOverrideTable overrides;
     private final DateFormatter dateFormatter;
 
     FreeServiceLimit(
             FreeServiceWindowMonths months,
             DeliveryTable deliveries,
-            OverrideTable overrides,
+            ServiceOverrideTable overrides,
             DateFormatter dateFormatter) {
         this.months = months;
         this.deliveries = deliveries;

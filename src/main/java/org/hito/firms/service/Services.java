@@ -24,7 +24,7 @@ public class Services implements SubjectLoader<ClusterService> {
 
     private final ServiceTable services;
     private final DeliveryTable deliveries;
-    private final OverrideTable overrides;
+    private final ServiceOverrideTable overrides;
     private final InitiativeList initiatives;
     private final TeamAccess access;
     private final AsOfReader asOfReader;
@@ -32,7 +32,7 @@ public class Services implements SubjectLoader<ClusterService> {
     Services(
             ServiceTable services,
             DeliveryTable deliveries,
-            OverrideTable overrides,
+            ServiceOverrideTable overrides,
             InitiativeList initiatives,
             TeamAccess access,
             AsOfReader asOfReader) {

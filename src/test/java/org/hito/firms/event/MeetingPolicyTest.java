@@ -55,10 +55,10 @@ class MeetingPolicyTest {
         assertThat(firms).isNotEmpty().allSatisfy(firm -> assertThat(proposed)
                 .filteredOn(it -> it.one().equals(firm) || it.other().equals(firm))
                 .hasSizeBetween(2, 3));
-        List<Turns.Pair> pairs = proposed.stream()
-                .map(it -> new Turns.Pair(it.one().id(), it.other().id()))
+        List<MeetingSlots.Pair> pairs = proposed.stream()
+                .map(it -> new MeetingSlots.Pair(it.one().id(), it.other().id()))
                 .toList();
-        List<Integer> turns = Turns.of(pairs);
+        List<Integer> turns = MeetingSlots.of(pairs);
         assertThat(IntStream.range(0, pairs.size())
                         .boxed()
                         .flatMap(it -> List.of(

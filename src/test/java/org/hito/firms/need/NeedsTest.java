@@ -46,7 +46,7 @@ class NeedsTest {
     CommunityCalendar calendar;
 
     @Autowired
-    PhaseNeeds phases;
+    FormNeedsSynchroniser phases;
 
     @Autowired
     TransactionTemplate transaction;
@@ -142,7 +142,7 @@ class NeedsTest {
         String name = "Hilos " + UUID.randomUUID();
         firm(stage, name);
         String all = "/api/initiatives/" + stage.initiative() + "/needs";
-        List<PhaseNeeds.NeedRow> form = List.of(named("Sobra", name), named("Credito", "Ana Ruiz"));
+        List<FormNeedsSynchroniser.NeedRow> form = List.of(named("Sobra", name), named("Credito", "Ana Ruiz"));
         tell(stage, form);
         String first = send(200, stage, get(all), null);
         List<String> annulled = JsonPath.read(first, "$.items[?(@.what == 'Sobra')].id");
@@ -163,11 +163,11 @@ class NeedsTest {
                 .containsExactlyInAnyOrder("Sobra", "Crédito");
     }
 
-    private static PhaseNeeds.NeedRow named(String what, String by) {
-        return new PhaseNeeds.NeedRow(what, by, NeedArea.TALENT);
+    private static FormNeedsSynchroniser.NeedRow named(String what, String by) {
+        return new FormNeedsSynchroniser.NeedRow(what, by, NeedArea.TALENT);
     }
 
-    private void tell(Stage stage, List<PhaseNeeds.NeedRow> told) {
+    private void tell(Stage stage, List<FormNeedsSynchroniser.NeedRow> told) {
         transaction.executeWithoutResult(status -> phases.syncWithForm(stage.initiative(), "record-commitments", told));
     }
 

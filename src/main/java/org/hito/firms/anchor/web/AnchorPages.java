@@ -6,7 +6,7 @@ import org.hito.command.Commands;
 import org.hito.firms.anchor.AnchorFirm;
 import org.hito.firms.anchor.AnchorFirms;
 import org.hito.firms.anchor.AnchorMapBuilder;
-import org.hito.firms.anchor.ChangeAnchor;
+import org.hito.firms.anchor.ChangeAnchorFirm;
 import org.hito.firms.anchor.NameAnchor;
 import org.hito.identity.People;
 import org.hito.initiative.InitiativeFrames;
@@ -75,7 +75,7 @@ class AnchorPages {
         model.addAttribute(
                 "people", people.all(versions.stream().map(AnchorFirm::person).toList()));
         model.addAttribute("initiative", frames.of(last.initiative()));
-        model.addAttribute("records", commands.permits(ChangeAnchor.class, last));
+        model.addAttribute("records", commands.permits(ChangeAnchorFirm.class, last));
         return "firms/anchor";
     }
 }

@@ -21,7 +21,7 @@ public class SalesFollowUpDate implements ModelBean {
     }
 
     public Date of(DelegateExecution execution) {
-        UUID encounter = UUID.fromString(execution.getProcessBusinessKey());
-        return Date.from(followUpSchedule.due(firmEvents.known(encounter)));
+        UUID firmEventId = UUID.fromString(execution.getProcessBusinessKey());
+        return Date.from(followUpSchedule.due(firmEvents.known(firmEventId)));
     }
 }

@@ -3,7 +3,7 @@ package org.hito.firms.directory.web;
 import io.swagger.v3.oas.annotations.Operation;
 import org.hito.firms.directory.Listing;
 import org.hito.firms.directory.Listings;
-import org.hito.firms.directory.OwnDirectory;
+import org.hito.firms.directory.FirmAccountDirectory;
 import org.hito.identity.OpenToFirms;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
@@ -20,9 +20,9 @@ import org.springframework.web.bind.annotation.RestController;
 class DirectoryApi {
 
     private final Listings listings;
-    private final OwnDirectory own;
+    private final FirmAccountDirectory own;
 
-    DirectoryApi(Listings listings, OwnDirectory own) {
+    DirectoryApi(Listings listings, FirmAccountDirectory own) {
         this.listings = listings;
         this.own = own;
     }

@@ -4,7 +4,7 @@ import org.hito.command.Commands;
 import org.hito.firms.directory.AddListing;
 import org.hito.firms.directory.Listing;
 import org.hito.firms.directory.Listings;
-import org.hito.firms.directory.OwnDirectory;
+import org.hito.firms.directory.FirmAccountDirectory;
 import org.hito.firms.directory.PublishOwnListing;
 import org.hito.firms.directory.WithdrawListing;
 import org.hito.identity.OpenToFirms;
@@ -27,13 +27,13 @@ import org.springframework.web.bind.annotation.RequestParam;
 class DirectoryPages {
 
     private final Listings listings;
-    private final OwnDirectory own;
+    private final FirmAccountDirectory own;
     private final InitiativeAccess access;
     private final InitiativeFrames frames;
     private final Commands commands;
 
     DirectoryPages(
-            Listings listings, OwnDirectory own, InitiativeAccess access, InitiativeFrames frames, Commands commands) {
+            Listings listings, FirmAccountDirectory own, InitiativeAccess access, InitiativeFrames frames, Commands commands) {
         this.listings = listings;
         this.own = own;
         this.access = access;
@@ -69,7 +69,7 @@ class DirectoryPages {
             @RequestParam(defaultValue = "") String q,
             @RequestParam(required = false) @Nullable String after,
             Model model) {
-        OwnDirectory.Participant reader = own.participant(id);
+        FirmAccountDirectory.Participant reader = own.participant(id);
         model.addAttribute("listings", own.search(reader, q, after, PageLimit.DEFAULT));
         model.addAttribute("q", q);
         model.addAttribute("own", reader);

@@ -61,15 +61,15 @@ class MarketPages {
     String all(@PathVariable String id, @RequestParam(defaultValue = "false") boolean earlier, Model model) {
         UUID initiative = Ids.ofInitiative(id);
         List<MarketStep> steps = markets.steps(initiative);
-        List<MarketStep> standing = Markets.latestSteps(steps);
+        List<MarketStep> latestSteps = Markets.latestSteps(steps);
         model.addAttribute("initiative", frames.of(initiative));
         boolean mayRecord = commands.permits(RecordMarketStep.class, access.visible(initiative));
         model.addAttribute("records", mayRecord);
         model.addAttribute("stages", MarketStage.values());
-        model.addAttribute("markets", byMarket(standing));
+        model.addAttribute("markets", byMarket(latestSteps));
         RecordList<MarketStep> list = lists.of(
                 "markets",
-                (earlier ? steps : standing)
+                (earlier ? steps : latestSteps)
                         .stream()
                                 .sorted(Comparator.comparing(
                                                 (MarketStep it) -> it.firm().name())
@@ -93,8 +93,8 @@ class MarketPages {
     }
 
     /** The market with the most firms comes first. */
-    private static List<Market> byMarket(List<MarketStep> standing) {
-        Map<String, List<MarketStep>> found = standing.stream().collect(Collectors.groupingBy(MarketStep::marketName));
+    private static List<Market> byMarket(List<MarketStep> latestSteps) {
+        Map<String, List<MarketStep>> found = latestSteps.stream().collect(Collectors.groupingBy(MarketStep::marketName));
         return found.entrySet().stream()
                 .map(it -> new Market(
                         it.getKey(),

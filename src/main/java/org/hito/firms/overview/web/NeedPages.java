@@ -79,13 +79,13 @@ class NeedPages {
         model.addAttribute("leaving", leaving.of(initiative));
         List<FirmQuestion> open = questions.open(initiative);
         model.addAttribute("questions", open);
-        List<UUID> asked = open.stream().map(it -> it.firm().id()).toList();
-        model.addAttribute("asked", asked);
+        List<UUID> askedFirms = open.stream().map(it -> it.firm().id()).toList();
+        model.addAttribute("asked", askedFirms);
         model.addAttribute(
                 "firms",
                 records
                         ? record.firms(initiative).stream()
-                                .filter(it -> !asked.contains(UUID.fromString(it.value())))
+                                .filter(it -> !askedFirms.contains(UUID.fromString(it.value())))
                                 .toList()
                         : List.of());
         list.writable(records).addTo(model);

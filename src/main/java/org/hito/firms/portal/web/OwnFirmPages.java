@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 import org.hito.command.Commands;
 import org.hito.command.FormDataRequest;
 import org.hito.command.Target;
-import org.hito.firms.directory.OwnDirectory;
+import org.hito.firms.directory.FirmAccountDirectory;
 import org.hito.firms.portal.AnswerOwnQuestion;
 import org.hito.firms.portal.OwnFirm;
 import org.hito.firms.portal.StateOwnNeed;
@@ -57,7 +57,7 @@ class OwnFirmPages {
     private final TaskBrowserForm browser;
     private final FormCommands commands;
     private final Commands runner;
-    private final OwnDirectory directory;
+    private final FirmAccountDirectory directory;
 
     OwnFirmPages(
             OwnFirm firm,
@@ -65,7 +65,7 @@ class OwnFirmPages {
             TaskBrowserForm browser,
             FormCommands commands,
             Commands runner,
-            OwnDirectory directory) {
+            FirmAccountDirectory directory) {
         this.firm = firm;
         this.initiatives = initiatives;
         this.browser = browser;
@@ -194,10 +194,10 @@ class OwnFirmPages {
             PreparedForm preparedForm,
             MultiValueMap<String, String> typed,
             Consumer<ObjectNode> act,
-            String notice,
+            String flashMessage,
             RedirectAttributes flash) {
         act.accept(browser.decode(preparedForm.schema(), typed, preparedForm.initial()));
-        flash.addFlashAttribute("notice", notice);
+        flash.addFlashAttribute("notice", flashMessage);
         return HOME;
     }
 

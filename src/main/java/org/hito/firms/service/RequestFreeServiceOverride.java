@@ -44,12 +44,12 @@ import org.springframework.transaction.annotation.Transactional;
         status = HttpStatus.CREATED,
         notice = "delivery.override.asked",
         errors = CommandRoute.Errors.NONE)
-class RequestOverride implements InputCommand<ClusterService, ServiceOverrideRequest, ServiceOverride> {
+class RequestFreeServiceOverride implements InputCommand<ClusterService, ServiceOverrideRequest, ServiceOverride> {
 
     private static final List<String> TEAM = List.of("director", "professional");
 
     private final DeliveryTable deliveries;
-    private final OverrideTable overrides;
+    private final ServiceOverrideTable overrides;
     private final FreeServiceLimit window;
     private final TeamAccess access;
     private final Initiatives initiatives;
@@ -62,9 +62,9 @@ class RequestOverride implements InputCommand<ClusterService, ServiceOverrideReq
     private final MessageSource texts;
     private final Clock clock;
 
-    RequestOverride(
+    RequestFreeServiceOverride(
             DeliveryTable deliveries,
-            OverrideTable overrides,
+            ServiceOverrideTable overrides,
             FreeServiceLimit window,
             TeamAccess access,
             Initiatives initiatives,

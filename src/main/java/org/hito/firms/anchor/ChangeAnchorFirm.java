@@ -29,14 +29,14 @@ import tools.jackson.databind.node.ObjectNode;
         operation = "anchor_change",
         notice = "anchor.recorded")
 @CommandForm(title = "anchor.change", button = "anchor.name.do")
-public class ChangeAnchor implements FormCommand<AnchorFirm, AnchorFirm>, Versioned<AnchorFirm>, Edit<AnchorFirm> {
+public class ChangeAnchorFirm implements FormCommand<AnchorFirm, AnchorFirm>, Versioned<AnchorFirm>, Edit<AnchorFirm> {
 
     private final AnchorVersions versions;
     private final Participation participation;
     private final TeamAccess team;
     private final JsonMapper json;
 
-    ChangeAnchor(AnchorVersions versions, Participation participation, TeamAccess team, JsonMapper json) {
+    ChangeAnchorFirm(AnchorVersions versions, Participation participation, TeamAccess team, JsonMapper json) {
         this.versions = versions;
         this.participation = participation;
         this.team = team;

@@ -9,9 +9,9 @@ import java.util.Set;
 import java.util.UUID;
 
 /** Schedules the one-to-one meetings at a firm event: each gets the first time slot in which both firms are free. */
-final class Turns {
+final class MeetingSlots {
 
-    private Turns() {}
+    private MeetingSlots() {}
 
     record Pair(UUID one, UUID other) {}
 

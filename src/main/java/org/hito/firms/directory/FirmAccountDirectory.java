@@ -20,7 +20,7 @@ import org.springframework.stereotype.Component;
  * it participates and the initiative is open.
  */
 @Component
-public class OwnDirectory implements SubjectLoader<OwnDirectory.Participant> {
+public class FirmAccountDirectory implements SubjectLoader<FirmAccountDirectory.Participant> {
 
     /** The current user's firm in one initiative, with its listing if it has ever had one. */
     public record Participant(Initiative initiative, UUID firm, @Nullable Listing listing) {
@@ -34,7 +34,7 @@ public class OwnDirectory implements SubjectLoader<OwnDirectory.Participant> {
     private final Initiatives initiatives;
     private final People people;
 
-    OwnDirectory(ListingTable table, Initiatives initiatives, People people) {
+    FirmAccountDirectory(ListingTable table, Initiatives initiatives, People people) {
         this.table = table;
         this.initiatives = initiatives;
         this.people = people;

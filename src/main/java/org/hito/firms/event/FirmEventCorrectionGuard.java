@@ -15,14 +15,14 @@ import tools.jackson.databind.node.ObjectNode;
  * event. Ends the process of an annulled event.
  */
 @Component
-class FirmEventCorrections {
+class FirmEventCorrectionGuard {
 
     private final FirmEventTable table;
     private final GuestNotifier guests;
     private final QuestionRetraction questions;
     private final Processes processes;
 
-    FirmEventCorrections(
+    FirmEventCorrectionGuard(
             FirmEventTable table, GuestNotifier guests, QuestionRetraction questions, Processes processes) {
         this.table = table;
         this.guests = guests;

@@ -32,7 +32,7 @@ import tools.jackson.databind.node.ObjectNode;
  * on the charge instead.
  */
 @Component
-class DeliveryRegister {
+class ServiceDeliveryCorrections {
 
     private static final String FIRM = "organisation";
     private static final String DAY = "day";
@@ -48,7 +48,7 @@ class DeliveryRegister {
     private final TeamAccess team;
     private final CommunityCalendar calendar;
 
-    DeliveryRegister(
+    ServiceDeliveryCorrections(
             Services services,
             DeliveryTable deliveries,
             FreeServiceLimit window,

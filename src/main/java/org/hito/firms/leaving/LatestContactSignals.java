@@ -11,11 +11,11 @@ import org.springframework.stereotype.Component;
  * initiative.
  */
 @Component
-class LatestAttention implements EngagementSignalSource {
+class LatestContactSignals implements EngagementSignalSource {
 
     private final JdbcClient jdbc;
 
-    LatestAttention(JdbcClient jdbc) {
+    LatestContactSignals(JdbcClient jdbc) {
         this.jdbc = jdbc;
     }
 

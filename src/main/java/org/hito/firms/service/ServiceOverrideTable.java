@@ -14,7 +14,7 @@ import org.springframework.stereotype.Component;
 
 /** SQL access to the requests for a council's exception to repeat a free service. */
 @Component
-class OverrideTable {
+class ServiceOverrideTable {
 
     private static final Rows<ServiceOverride> ROW = Rows.of(ServiceOverride.class);
 
@@ -30,7 +30,7 @@ class OverrideTable {
 
     private final JdbcClient jdbc;
 
-    OverrideTable(JdbcClient jdbc) {
+    ServiceOverrideTable(JdbcClient jdbc) {
         this.jdbc = jdbc;
     }
 

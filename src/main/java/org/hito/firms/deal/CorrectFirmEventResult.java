@@ -28,10 +28,10 @@ import org.jspecify.annotations.Nullable;
  * @param <T> the type of result
  * @param <F> its form
  */
-abstract class CorrectResult<T, F extends CorrectResult.Correction>
-        implements FormCommand<CorrectResult.Recorded<T>, FirmEventChange>,
-                SubjectLoader<CorrectResult.Recorded<T>>,
-                Edit<CorrectResult.Recorded<T>> {
+abstract class CorrectFirmEventResult<T, F extends CorrectFirmEventResult.Correction>
+        implements FormCommand<CorrectFirmEventResult.Recorded<T>, FirmEventChange>,
+                SubjectLoader<CorrectFirmEventResult.Recorded<T>>,
+                Edit<CorrectFirmEventResult.Recorded<T>> {
     /** The action to take and its reason. */
     interface Correction {
         Action action();
@@ -54,7 +54,7 @@ abstract class CorrectResult<T, F extends CorrectResult.Correction>
     final DealParties firms;
     final DealTable table;
 
-    CorrectResult(
+    CorrectFirmEventResult(
             About about,
             Class<F> type,
             FirmEvents firmEvents,
@@ -72,12 +72,12 @@ abstract class CorrectResult<T, F extends CorrectResult.Correction>
     @Override
     public Recorded<T> find(Target target) {
         UUID id = target.id("problem.encounter-not-found");
-        UUID encounterId = firmEventOf(id);
-        if (encounterId == null) {
+        UUID firmEventId = firmEventOf(id);
+        if (firmEventId == null) {
             throw FirmEvents.notFound();
         }
-        FirmEvent encounter = firmEvents.get(encounterId);
-        return new Recorded<>(encounter, id, find(encounter, id));
+        FirmEvent firmEvent = firmEvents.get(firmEventId);
+        return new Recorded<>(firmEvent, id, find(firmEvent, id));
     }
 
     @Override
@@ -110,14 +110,14 @@ abstract class CorrectResult<T, F extends CorrectResult.Correction>
 
     @Override
     public FirmEventChange execute(Recorded<T> recorded, FormInput input) {
-        FirmEvent encounter = recorded.encounter();
+        FirmEvent firmEvent = recorded.encounter();
         UUID id = recorded.id();
         T before = recorded.result();
-        F form = input.validate(type, answers -> crossFieldErrors(encounter, answers));
+        F form = input.validate(type, answers -> crossFieldErrors(firmEvent, answers));
         if (form.action() == Action.REMOVE) {
             remove(id);
             return changes.keep(
-                    encounter,
+                    firmEvent,
                     about,
                     name(before),
                     answers(before),
@@ -125,13 +125,13 @@ abstract class CorrectResult<T, F extends CorrectResult.Correction>
                     Map.of(kind(), id.toString()),
                     form.grounds());
         }
-        input.reject(validate(encounter, before, form));
-        T now = corrected(encounter, before, form);
+        input.reject(validate(firmEvent, before, form));
+        T now = corrected(firmEvent, before, form);
         save(now);
-        Map<String, @Nullable Object> told = new LinkedHashMap<>();
-        told.put(kind(), id.toString());
-        told.put(DealAuditWriter.TERMS, terms(now));
-        return changes.keep(encounter, about, name(now), answers(before), answers(now), told, form.grounds());
+        Map<String, @Nullable Object> details = new LinkedHashMap<>();
+        details.put(kind(), id.toString());
+        details.put(DealAuditWriter.TERMS, terms(now));
+        return changes.keep(firmEvent, about, name(now), answers(before), answers(now), details, form.grounds());
     }
 
     private String kind() {
@@ -140,18 +140,18 @@ abstract class CorrectResult<T, F extends CorrectResult.Correction>
 
     abstract @Nullable UUID firmEventOf(UUID id);
 
-    abstract T find(FirmEvent encounter, UUID id);
+    abstract T find(FirmEvent firmEvent, UUID id);
 
     /** The current values as form data. */
     abstract FormPrefill toPrefill(T it);
 
-    List<FieldError> crossFieldErrors(FirmEvent encounter, Answers answers) {
+    List<FieldError> crossFieldErrors(FirmEvent firmEvent, Answers answers) {
         return List.of();
     }
 
-    abstract List<FieldError> validate(FirmEvent encounter, T before, F form);
+    abstract List<FieldError> validate(FirmEvent firmEvent, T before, F form);
 
-    abstract T corrected(FirmEvent encounter, T before, F form);
+    abstract T corrected(FirmEvent firmEvent, T before, F form);
 
     abstract void save(T now);
 

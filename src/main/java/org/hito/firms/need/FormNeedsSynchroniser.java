@@ -20,7 +20,7 @@ import org.springframework.transaction.annotation.Transactional;
  * nobody enters them twice.
  */
 @Component
-public class PhaseNeeds {
+public class FormNeedsSynchroniser {
 
     /**
      * A need as entered in a form.
@@ -36,7 +36,7 @@ public class PhaseNeeds {
     private final CommunityCalendar calendar;
     private final DismissedNeeds dismissals;
 
-    PhaseNeeds(
+    FormNeedsSynchroniser(
             NeedTable table,
             RecordNeed record,
             ParticipantRegister register,
@@ -68,19 +68,19 @@ public class PhaseNeeds {
      * were answered or referred.
      */
     @Transactional(propagation = Propagation.MANDATORY)
-    public void syncWithForm(UUID initiative, String form, List<NeedRow> told) {
-        syncWithForm(initiative, form, told, calendar.today());
+    public void syncWithForm(UUID initiative, String form, List<NeedRow> submitted) {
+        syncWithForm(initiative, form, submitted, calendar.today());
     }
 
     /** @param day the date on which the form was filled in */
     @Transactional(propagation = Propagation.MANDATORY)
-    public void syncWithForm(UUID initiative, String form, List<NeedRow> told, LocalDate day) {
+    public void syncWithForm(UUID initiative, String form, List<NeedRow> submitted, LocalDate day) {
         List<Need> before = new ArrayList<>(table.enteredInForm(initiative, form));
         List<Dismissed> dismissed = dismissals.of(initiative, form);
         List<Dismissed> unnamed = new ArrayList<>(dismissed);
-        for (NeedRow it : told) {
+        for (NeedRow it : submitted) {
             UUID firm = register.resolve(initiative, it.saidBy()).orElse(null);
-            boolean known = before.removeIf(there -> same(there, it, firm));
+            boolean known = before.removeIf(existing -> same(existing, it, firm));
             List<Dismissed> matching = dismissed.stream()
                     .filter(one -> one.what().equals(it.what().strip())
                             && Objects.equals(one.firm(), firm)
@@ -99,9 +99,9 @@ public class PhaseNeeds {
         });
     }
 
-    private static boolean same(Need there, NeedRow told, @Nullable UUID firm) {
-        return there.what().equals(told.what().strip())
-                && Objects.equals(there.firm() == null ? null : there.firm().id(), firm)
-                && there.area() == told.area();
+    private static boolean same(Need existing, NeedRow submitted, @Nullable UUID firm) {
+        return existing.what().equals(submitted.what().strip())
+                && Objects.equals(existing.firm() == null ? null : existing.firm().id(), firm)
+                && existing.area() == submitted.area();
     }
 }
