@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.form.typed.TypedNumber;
+import org.hito.form.typed.TypedNumberParser;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -52,7 +52,7 @@ final class AnswerMigration {
         BigDecimal number = answer.isNumber() ? answer.decimalValueOpt().orElse(null) : null;
         return number == null
                 ? answer
-                : JsonNodeFactory.instance.numberNode(TypedNumber.plain(
+                : JsonNodeFactory.instance.numberNode(TypedNumberParser.plain(
                         number.multiply(new BigDecimal(field.properties().getOrDefault(UNIT, "1")))));
     }
 

@@ -14,26 +14,26 @@ final class ChoiceCheck {
 
     private ChoiceCheck() {}
 
-    static Result checkbox(FieldUnderCheck asked, JsonNode sent) {
+    static Result checkbox(FieldUnderCheck checkedField, JsonNode sent) {
         if (!sent.isBoolean()) {
-            return asked.type();
+            return checkedField.type();
         }
-        if (asked.complete() && asked.field().required() && !sent.booleanValue()) {
-            return asked.rejected("required", null, null, sent);
+        if (checkedField.complete() && checkedField.field().required() && !sent.booleanValue()) {
+            return checkedField.rejected("required", null, null, sent);
         }
-        return asked.accepted(sent);
+        return checkedField.accepted(sent);
     }
 
-    static Result singleChoice(FieldUnderCheck asked, JsonNode sent) {
+    static Result singleChoice(FieldUnderCheck checkedField, JsonNode sent) {
         if (!sent.isString()) {
-            return asked.type();
+            return checkedField.type();
         }
         if (FieldUnderCheck.blank(sent)) {
-            return asked.missing(JsonNodeFactory.instance.nullNode());
+            return checkedField.missing(JsonNodeFactory.instance.nullNode());
         }
-        return asked.field().option(sent.stringValue()).isPresent()
-                ? asked.accepted(sent)
-                : asked.rejected("option", null, null, null, notOffered(asked.field(), sent.stringValue()));
+        return checkedField.field().option(sent.stringValue()).isPresent()
+                ? checkedField.accepted(sent)
+                : checkedField.rejected("option", null, null, null, notOffered(checkedField.field(), sent.stringValue()));
     }
 
     private static Map<String, Object> notOffered(FormField field, String value) {
@@ -43,39 +43,39 @@ final class ChoiceCheck {
                 : Map.of();
     }
 
-    static Result multipleChoice(FieldUnderCheck asked, JsonNode sent) {
+    static Result multipleChoice(FieldUnderCheck checkedField, JsonNode sent) {
         if (!sent.isArray()) {
-            return asked.type();
+            return checkedField.type();
         }
         Set<String> chosen = new LinkedHashSet<>();
         for (JsonNode item : sent) {
             if (!item.isString()) {
-                return asked.type();
+                return checkedField.type();
             }
-            if (asked.field().option(item.stringValue()).isEmpty()) {
-                return asked.rejected("option", null, null, null);
+            if (checkedField.field().option(item.stringValue()).isEmpty()) {
+                return checkedField.rejected("option", null, null, null);
             }
             chosen.add(item.stringValue());
         }
-        return asked.strings(chosen);
+        return checkedField.strings(chosen);
     }
 
-    static Result documents(FieldUnderCheck asked, JsonNode sent) {
+    static Result documents(FieldUnderCheck checkedField, JsonNode sent) {
         if (!sent.isArray()) {
-            return asked.type();
+            return checkedField.type();
         }
-        if (sent.size() > asked.field().fileRule().max()) {
-            return asked.rejected("max", asked.field().fileRule().max(), sent.size(), null);
+        if (sent.size() > checkedField.field().fileRule().max()) {
+            return checkedField.rejected("max", checkedField.field().fileRule().max(), sent.size(), null);
         }
         Set<String> ids = new LinkedHashSet<>();
         for (JsonNode item : sent) {
             if (!item.isString()
                     || FieldUnderCheck.blank(item)
                     || item.stringValue().length() > LONGEST_ID) {
-                return asked.type();
+                return checkedField.type();
             }
             ids.add(item.stringValue());
         }
-        return asked.strings(ids);
+        return checkedField.strings(ids);
     }
 }

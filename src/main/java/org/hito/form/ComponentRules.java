@@ -12,10 +12,10 @@ final class ComponentRules {
 
     private final FieldType type;
     private final ObjectNode component;
-    private final Consumer<SchemaReason> problems;
+    private final Consumer<SchemaErrorMessage> problems;
     private boolean sound = true;
 
-    ComponentRules(FieldType type, ObjectNode component, Consumer<SchemaReason> problems) {
+    ComponentRules(FieldType type, ObjectNode component, Consumer<SchemaErrorMessage> problems) {
         this.type = type;
         this.component = component;
         this.problems = problems;
@@ -40,31 +40,31 @@ final class ComponentRules {
     private void attributes() {
         for (String attribute : component.propertyNames()) {
             if (!ComponentAttributes.allows(type, attribute)) {
-                refuse(SchemaReason.of("type-attribute", attribute, type.camundaName()));
+                refuse(SchemaErrorMessage.of("type-attribute", attribute, type.camundaName()));
             }
         }
         for (String object : Set.of("validate", "properties")) {
             if (component.has(object) && !component.path(object).isObject()) {
-                refuse(SchemaReason.of("object", object));
+                refuse(SchemaErrorMessage.of("object", object));
             }
         }
         for (String attribute : component.path("validate").propertyNames()) {
             if (!ComponentAttributes.allowsValidation(type, attribute)) {
-                refuse(SchemaReason.of("validation", attribute, type.camundaName()));
+                refuse(SchemaErrorMessage.of("validation", attribute, type.camundaName()));
             }
         }
         for (String flag : Set.of("readonly", "allowAddRemove", "multiple", "isRepeating")) {
             if (component.has(flag) && !component.path(flag).isBoolean()) {
-                refuse(SchemaReason.of("switch", flag));
+                refuse(SchemaErrorMessage.of("switch", flag));
             }
         }
         JsonNode required = component.path("validate").path("required");
         if (!required.isMissingNode() && !required.isBoolean()) {
-            refuse(SchemaReason.of("required"));
+            refuse(SchemaErrorMessage.of("required"));
         }
         component.path("properties").forEachEntry((name, value) -> {
             if (!value.isString()) {
-                refuse(SchemaReason.of("property", name));
+                refuse(SchemaErrorMessage.of("property", name));
             }
         });
     }
@@ -76,9 +76,9 @@ final class ComponentRules {
                 continue;
             }
             if (!text.isString()) {
-                refuse(SchemaReason.of("plain", attribute));
+                refuse(SchemaErrorMessage.of("plain", attribute));
             } else if (text.stringValue().startsWith("=") || text.stringValue().contains("{{")) {
-                refuse(SchemaReason.of("plain", attribute));
+                refuse(SchemaErrorMessage.of("plain", attribute));
             }
         }
 
@@ -95,17 +95,17 @@ final class ComponentRules {
         if (!conditional.isObject()
                 || conditional.size() != 1
                 || !conditional.path("hide").isString()) {
-            refuse(SchemaReason.of("conditional"));
+            refuse(SchemaErrorMessage.of("conditional"));
             return;
         }
         try {
             for (String read :
                     HideCondition.parse(conditional.path("hide").stringValue()).reads()) {
                 if (!earlier.contains(read)) {
-                    refuse(SchemaReason.of("condition-field", read));
+                    refuse(SchemaErrorMessage.of("condition-field", read));
                 }
             }
-        } catch (InvalidCondition e) {
+        } catch (InvalidHideCondition e) {
             refuse(e.reason());
         }
     }
@@ -113,22 +113,22 @@ final class ComponentRules {
     private void kind() {
         if (type == FieldType.DATE
                 && !component.path("subtype").asString("date").equals("date")) {
-            refuse(SchemaReason.of("date"));
+            refuse(SchemaErrorMessage.of("date"));
         }
         if (type == FieldType.NUMBER) {
             within("decimalDigits", component.path("decimalDigits"), 0, 6);
             if (component.has("increment") && !ModelerDefaults.isStep(component.path("increment"))) {
-                refuse(SchemaReason.of("increment"));
+                refuse(SchemaErrorMessage.of("increment"));
             }
         }
         if (type == FieldType.LIST) {
             within("defaultRepetitions", component.path("defaultRepetitions"), 0, RowRule.MAX_ROWS);
             if (component.path("validate").path("required").asBoolean(false)
                     && component.path("defaultRepetitions").asInt(1) < 1) {
-                refuse(SchemaReason.of("required-list"));
+                refuse(SchemaErrorMessage.of("required-list"));
             }
             if (!component.path("isRepeating").asBoolean(true)) {
-                refuse(SchemaReason.of("repeating"));
+                refuse(SchemaErrorMessage.of("repeating"));
             }
         }
         String validationType =
@@ -136,15 +136,15 @@ final class ComponentRules {
         if (!validationType.isEmpty()
                 && !validationType.equals("custom")
                 && ModelerDefaults.pattern(validationType).isEmpty()) {
-            refuse(SchemaReason.of("validation-type", validationType));
+            refuse(SchemaErrorMessage.of("validation-type", validationType));
         }
         component.path("appearance").forEachEntry((name, value) -> {
             if (!value.isString() || value.stringValue().startsWith("=")) {
-                refuse(SchemaReason.of("plain", name));
+                refuse(SchemaErrorMessage.of("plain", name));
             }
         });
         if (component.has("accept") && !component.path("accept").isString()) {
-            refuse(SchemaReason.of("accept"));
+            refuse(SchemaErrorMessage.of("accept"));
         }
     }
 
@@ -155,7 +155,7 @@ final class ComponentRules {
         ordered("minLength", "maxLength");
         for (String bound : new String[] {"min", "max"}) {
             if (validate.has(bound) && !validate.path(bound).isNumber()) {
-                refuse(SchemaReason.of("number", bound));
+                refuse(SchemaErrorMessage.of("number", bound));
             }
         }
         ordered("min", "max");
@@ -165,7 +165,7 @@ final class ComponentRules {
         JsonNode least = component.path("validate").path(low);
         JsonNode most = component.path("validate").path(high);
         if (least.isNumber() && most.isNumber() && least.decimalValue().compareTo(most.decimalValue()) > 0) {
-            refuse(SchemaReason.of("range", low, high));
+            refuse(SchemaErrorMessage.of("range", low, high));
         }
     }
 
@@ -174,11 +174,11 @@ final class ComponentRules {
             return;
         }
         if (!value.isInt() || value.intValue() < least || value.intValue() > most) {
-            refuse(SchemaReason.of("whole-number", name, least, most));
+            refuse(SchemaErrorMessage.of("whole-number", name, least, most));
         }
     }
 
-    private void refuse(SchemaReason reason) {
+    private void refuse(SchemaErrorMessage reason) {
         sound = false;
         problems.accept(reason);
     }

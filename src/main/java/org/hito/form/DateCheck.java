@@ -14,21 +14,21 @@ final class DateCheck {
 
     private DateCheck() {}
 
-    static Result of(FieldUnderCheck asked, JsonNode sent) {
+    static Result of(FieldUnderCheck checkedField, JsonNode sent) {
         if (FieldUnderCheck.blank(sent)) {
-            return asked.missing(JsonNodeFactory.instance.nullNode());
+            return checkedField.missing(JsonNodeFactory.instance.nullNode());
         }
         if (!sent.isString() || !isDate(sent.stringValue())) {
-            return asked.type();
+            return checkedField.type();
         }
         LocalDate date = LocalDate.parse(sent.stringValue());
         if (date.isBefore(FIRST_DATE)) {
-            return asked.rejected("min", FIRST_DATE, date, null);
+            return checkedField.rejected("min", FIRST_DATE, date, null);
         }
         if (date.isAfter(FieldError.LAST_DATE)) {
-            return asked.rejected("max", FieldError.LAST_DATE, date, null);
+            return checkedField.rejected("max", FieldError.LAST_DATE, date, null);
         }
-        return asked.accepted(sent);
+        return checkedField.accepted(sent);
     }
 
     static boolean isDate(String text) {

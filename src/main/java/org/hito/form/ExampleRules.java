@@ -12,24 +12,24 @@ import tools.jackson.databind.JsonNode;
 final class ExampleRules {
     private ExampleRules() {}
 
-    static void compile(JsonNode component, Consumer<SchemaReason> refuse) {
+    static void compile(JsonNode component, Consumer<SchemaErrorMessage> refuse) {
         JsonNode pattern = component.path("validate").path("pattern");
         if (pattern.isMissingNode()) {
             return;
         }
         if (pattern.asString("").isEmpty()) {
-            refuse.accept(SchemaReason.of("pattern-text"));
+            refuse.accept(SchemaErrorMessage.of("pattern-text"));
             return;
         }
         try {
             Pattern.compile(pattern.asString(""));
         } catch (PatternSyntaxException e) {
-            refuse.accept(SchemaReason.of("pattern", String.valueOf(e.getMessage())));
+            refuse.accept(SchemaErrorMessage.of("pattern", String.valueOf(e.getMessage())));
         }
     }
 
     /** Only for components with no other problems. Nested components are checked separately. */
-    static void check(JsonNode component, Consumer<SchemaReason> refuse) {
+    static void check(JsonNode component, Consumer<SchemaErrorMessage> refuse) {
         if (component.has("components")) {
             return;
         }
@@ -47,10 +47,10 @@ final class ExampleRules {
     }
 
     private static void passes(
-            FormField field, JsonNode value, FormDataValidator.Mode mode, String name, Consumer<SchemaReason> refuse) {
+            FormField field, JsonNode value, FormDataValidator.Mode mode, String name, Consumer<SchemaErrorMessage> refuse) {
         ValueCheck.Rejection rejection = ValueCheck.of(field, value, mode).error();
         if (rejection != null) {
-            refuse.accept(SchemaReason.of("own-rules", name, rejection.code()));
+            refuse.accept(SchemaErrorMessage.of("own-rules", name, rejection.code()));
         }
     }
 }

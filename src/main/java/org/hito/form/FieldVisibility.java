@@ -9,7 +9,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Evaluates the hide conditions of one nesting level, field by field in form order. */
 final class FieldVisibility {
-    private final LevelAnswers levelAnswers = new LevelAnswers();
+    private final ValidatedAnswers validatedAnswers = new ValidatedAnswers();
     private final ObjectNode data;
     private final ObjectNode initial;
 
@@ -20,7 +20,7 @@ final class FieldVisibility {
 
     /** Whether this field is hidden. Must be called for every field of the level, in order. */
     boolean hides(FormField field, boolean inHidden) {
-        boolean hidden = inHidden || levelAnswers.hide(field);
+        boolean hidden = inHidden || validatedAnswers.hide(field);
         if (hidden || !field.hasKey()) {
             return hidden;
         }
@@ -28,14 +28,14 @@ final class FieldVisibility {
                 field.readonly() && initial.has(field.key()) ? initial.get(field.key()) : data.get(field.key());
         if (field.type().isContainer() || field.readonly()) {
             if (value != null) {
-                levelAnswers.see(field, value);
+                validatedAnswers.see(field, value);
             }
             return false;
         }
         JsonNode seen =
                 ValueCheck.of(field, value, FormDataValidator.Mode.DRAFT).seen();
         if (seen != null) {
-            levelAnswers.see(field, seen);
+            validatedAnswers.see(field, seen);
         }
         return false;
     }

@@ -48,8 +48,8 @@ public final class FormDataValidator {
         return ReadOnlyOverlay.of(schema.fields(), answers, initial);
     }
 
-    private LevelAnswers object(List<FormField> fields, ObjectNode sent, ObjectNode initial, String at) {
-        LevelAnswers answers = new LevelAnswers();
+    private ValidatedAnswers object(List<FormField> fields, ObjectNode sent, ObjectNode initial, String at) {
+        ValidatedAnswers answers = new ValidatedAnswers();
         Set<String> known = new HashSet<>();
         level(fields, new Level(sent, initial, at, answers, known), false);
         for (String name : sent.propertyNames()) {
@@ -60,7 +60,7 @@ public final class FormDataValidator {
         return answers;
     }
 
-    private record Level(ObjectNode sent, ObjectNode initial, String at, LevelAnswers answers, Set<String> known) {}
+    private record Level(ObjectNode sent, ObjectNode initial, String at, ValidatedAnswers answers, Set<String> known) {}
 
     private void level(List<FormField> fields, Level level, boolean inHidden) {
         for (FormField field : fields) {
@@ -107,7 +107,7 @@ public final class FormDataValidator {
                 : sent;
     }
 
-    private void value(FormField field, LevelAnswers answers, @Nullable JsonNode sent, String at) {
+    private void value(FormField field, ValidatedAnswers answers, @Nullable JsonNode sent, String at) {
         ValueCheck.Result result = ValueCheck.of(field, sent, mode);
         if (result.error() != null) {
             validationCollector.reject(at, result.error());
@@ -123,7 +123,7 @@ public final class FormDataValidator {
     }
 
     private void group(
-            FormField group, LevelAnswers answers, @Nullable JsonNode sent, @Nullable JsonNode initial, String at) {
+            FormField group, ValidatedAnswers answers, @Nullable JsonNode sent, @Nullable JsonNode initial, String at) {
         if (sent != null && !sent.isNull() && !sent.isObject()) {
             validationCollector.reject(at, "type", group);
             return;
@@ -137,7 +137,7 @@ public final class FormDataValidator {
     }
 
     private void list(
-            FormField list, LevelAnswers answers, @Nullable JsonNode sent, @Nullable JsonNode initial, String at) {
+            FormField list, ValidatedAnswers answers, @Nullable JsonNode sent, @Nullable JsonNode initial, String at) {
         if (sent != null && !sent.isNull() && !sent.isArray()) {
             validationCollector.reject(at, "type", list);
             return;

@@ -38,16 +38,16 @@ final class FormSchemaValidator {
         FormSchemaValidator rules = new FormSchemaValidator(file);
         try {
             if (JSON.readTree(json) instanceof ObjectNode form) {
-                ModelerExtras.normalise(form);
+                ModelerJsonNormaliser.normalise(form);
                 rules.form(form);
                 if (rules.problems.isEmpty()) {
                     return form;
                 }
             } else {
-                rules.refuse("", SchemaReason.of("not-object"));
+                rules.refuse("", SchemaErrorMessage.of("not-object"));
             }
         } catch (JacksonException e) {
-            rules.refuse("", SchemaReason.of("not-json", e.getOriginalMessage()));
+            rules.refuse("", SchemaErrorMessage.of("not-json", e.getOriginalMessage()));
         }
         throw new UnsupportedFormSchemaException(rules.problems);
     }
@@ -55,17 +55,17 @@ final class FormSchemaValidator {
     private void form(ObjectNode form) {
         for (String attribute : form.propertyNames()) {
             if (!ComponentAttributes.formAllows(attribute)) {
-                refuse("", SchemaReason.of("attribute", attribute));
+                refuse("", SchemaErrorMessage.of("attribute", attribute));
             }
         }
         if (form.path("id").asString("").isBlank()) {
-            refuse("", SchemaReason.of("id-missing"));
+            refuse("", SchemaErrorMessage.of("id-missing"));
         } else if (!form.path("id").asString("").matches("[A-Za-z][A-Za-z0-9_-]{0,60}")) {
-            refuse("", SchemaReason.of("id"));
+            refuse("", SchemaErrorMessage.of("id"));
         }
 
         if (!form.path("components").isArray() || form.path("components").isEmpty()) {
-            refuse("", SchemaReason.of("empty"));
+            refuse("", SchemaErrorMessage.of("empty"));
             return;
         }
         components(form.path("components"), new Level("", new HashSet<>(), false, false, "", ""), 1);
@@ -80,10 +80,10 @@ final class FormSchemaValidator {
         components.forEach(component -> {
             String name = SchemaEdits.name(component);
             if (!isStep(component)) {
-                refuse(name, SchemaReason.of("outside-step"));
+                refuse(name, SchemaErrorMessage.of("outside-step"));
             } else if (component.has("conditional")
                     || component.path("label").asString("").isBlank()) {
-                refuse(name, SchemaReason.of("step"));
+                refuse(name, SchemaErrorMessage.of("step"));
             }
         });
     }
@@ -107,7 +107,7 @@ final class FormSchemaValidator {
             String place = level.place() + "components[" + index++ + "]";
             around = level.around();
             if (!(node instanceof ObjectNode component)) {
-                refuse(place, SchemaReason.of("not-object"));
+                refuse(place, SchemaErrorMessage.of("not-object"));
                 continue;
             }
             String typeName = component.path("type").asString("");
@@ -116,7 +116,7 @@ final class FormSchemaValidator {
                             type -> component(type, component, place, level, depth),
                             () -> refuse(
                                     describe(component, place, level),
-                                    SchemaReason.of("type", typeName, FieldType.inputTypeNames())));
+                                    SchemaErrorMessage.of("type", typeName, FieldType.inputTypeNames())));
         }
     }
 
@@ -138,43 +138,43 @@ final class FormSchemaValidator {
         String path = name.isEmpty() ? describe(component, place, level) : level.prefix() + name;
         boolean keyless = SchemaEdits.key(component).isEmpty();
         if (keyless && type != FieldType.GROUP && type != FieldType.TEXT && type != FieldType.SEPARATOR) {
-            refuse(path, SchemaReason.of("key", type == FieldType.LIST ? "path" : "key"));
+            refuse(path, SchemaErrorMessage.of("key", type == FieldType.LIST ? "path" : "key"));
         } else if (!name.matches(NAME)) {
-            refuse(path, SchemaReason.of("name"));
+            refuse(path, SchemaErrorMessage.of("name"));
         }
         ComponentRules rules = new ComponentRules(type, component, reason -> refuse(path, reason));
         rules.check(level.names());
         if (!level.names().add(name)) {
-            refuse(path, SchemaReason.of("duplicate", name));
+            refuse(path, SchemaErrorMessage.of("duplicate", name));
         }
         if (isStep(component)
                 && (depth > 1
                         || type != FieldType.GROUP
                         || !"true"
                                 .equals(component.path("properties").path(STEP).asString("")))) {
-            refuse(path, SchemaReason.of("step-property"));
+            refuse(path, SchemaErrorMessage.of("step-property"));
         }
         String from = component.path("properties").path(FormField.FROM).asString("");
         if (!from.isEmpty() && !from.matches(level.inList() ? NAME + "|" + ELSEWHERE : ELSEWHERE)) {
-            refuse(path, SchemaReason.of("from"));
+            refuse(path, SchemaErrorMessage.of("from"));
         }
         if (component.path("properties").has(FormField.FOLDED)) {
             folded(type, component, path);
         }
         if (type == FieldType.LIST && level.inList()) {
-            refuse(path, SchemaReason.of("nested-list"));
+            refuse(path, SchemaErrorMessage.of("nested-list"));
         }
         if (level.inList() && !level.fixedRows() && component.path("readonly").asBoolean(false)) {
-            refuse(path, SchemaReason.of("readonly-row"));
+            refuse(path, SchemaErrorMessage.of("readonly-row"));
         }
         if (!type.isContainer()) {
             return;
         }
         if (!component.path("components").isArray()
                 || component.path("components").isEmpty()) {
-            refuse(path, SchemaReason.of("empty"));
+            refuse(path, SchemaErrorMessage.of("empty"));
         } else if (depth == DEEPEST) {
-            refuse(path, SchemaReason.of("depth", DEEPEST));
+            refuse(path, SchemaErrorMessage.of("depth", DEEPEST));
         } else {
             components(component.path("components"), inside(type, component, path, place, level), depth + 1);
         }
@@ -189,9 +189,9 @@ final class FormSchemaValidator {
                                 .path(FormField.FOLDED)
                                 .asString(""))
                 || component.path("label").asString("").isBlank()) {
-            refuse(path, SchemaReason.of("folded"));
+            refuse(path, SchemaErrorMessage.of("folded"));
         } else if (type == FieldType.LIST ? isRequired(component) : hasRequiredField(component)) {
-            refuse(path, SchemaReason.of("folded-required"));
+            refuse(path, SchemaErrorMessage.of("folded-required"));
         }
     }
 
@@ -221,8 +221,8 @@ final class FormSchemaValidator {
                 around);
     }
 
-    private void refuse(String field, SchemaReason reason) {
+    private void refuse(String field, SchemaErrorMessage reason) {
         problems.add(
-                new SchemaProblem(file, field, around.isEmpty() ? reason : SchemaReason.of("inside", reason, around)));
+                new SchemaProblem(file, field, around.isEmpty() ? reason : SchemaErrorMessage.of("inside", reason, around)));
     }
 }

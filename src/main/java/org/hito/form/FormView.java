@@ -44,8 +44,8 @@ public record FormView(
     }
 
     /** Returns a copy that shows where prefilled answers come from. */
-    public FormView withPrefillSources(Map<String, PrefilledAnswer> told) {
-        return new FormView(id, title, nodes, summary, told, grids);
+    public FormView withPrefillSources(Map<String, PrefilledAnswer> prefilled) {
+        return new FormView(id, title, nodes, summary, prefilled, grids);
     }
 
     public FormView withGrids(Map<String, GridView> views) {
@@ -59,16 +59,16 @@ public record FormView(
 
     /** Returns the title of the form from which a field was prefilled; empty if there is none or the user changed the value. */
     public String source(ViewNode node) {
-        PrefilledAnswer told = known.get(node.field().path());
-        return told != null && node.showsAnswer(told.answer()) ? told.source() : "";
+        PrefilledAnswer prefilled = known.get(node.field().path());
+        return prefilled != null && node.showsAnswer(prefilled.answer()) ? prefilled.source() : "";
     }
 
     /** Returns the documents from another form that can be chosen for a field, except those already attached. */
     public List<FormDocument> given(ViewNode node) {
-        PrefilledAnswer told = known.get(node.field().path());
-        return told == null
+        PrefilledAnswer prefilled = known.get(node.field().path());
+        return prefilled == null
                 ? List.of()
-                : told.files().stream()
+                : prefilled.files().stream()
                         .filter(it -> !node.documents().contains(it))
                         .toList();
     }
@@ -93,12 +93,12 @@ public record FormView(
      * all groups of a long form that has only groups.
      */
     public List<ViewNode> steps() {
-        boolean said = nodes.stream().anyMatch(ViewNode::step);
+        boolean hasSteps = nodes.stream().anyMatch(ViewNode::step);
         List<ViewNode> groups = nodes.stream().filter(ViewNode::part).toList();
         boolean tooLong = groups.size() > 1
                 && groups.size() + lead().size() == nodes.size()
                 && nodes.stream().mapToInt(it -> it.field().visibleInputCount()).sum() >= LONG;
-        return said || tooLong ? groups : List.of();
+        return hasSteps || tooLong ? groups : List.of();
     }
 
     /** Returns the introductory texts before the first step. */

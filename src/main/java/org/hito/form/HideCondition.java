@@ -85,15 +85,15 @@ public final class HideCondition {
 
     private static HideCondition read(String text) {
         if (!text.startsWith("=")) {
-            throw new InvalidCondition(SchemaReason.of("condition-start"));
+            throw new InvalidHideCondition(SchemaErrorMessage.of("condition-start"));
         }
         if (text.length() > LONGEST) {
-            throw new InvalidCondition(SchemaReason.of("condition-length", LONGEST));
+            throw new InvalidHideCondition(SchemaErrorMessage.of("condition-length", LONGEST));
         }
         var parsed = FEEL.parseExpression(text.substring(1).strip());
         if (parsed.isFailure()) {
-            throw new InvalidCondition(
-                    SchemaReason.of("condition-syntax", parsed.failure().message()));
+            throw new InvalidHideCondition(
+                    SchemaErrorMessage.of("condition-syntax", parsed.failure().message()));
         }
         Set<String> reads = new LinkedHashSet<>();
         collect(parsed.parsedExpression().expression(), reads);
@@ -105,17 +105,17 @@ public final class HideCondition {
             return;
         }
         if (!SYNTAX.contains(part.productPrefix())) {
-            throw new InvalidCondition(SchemaReason.of("condition-construct", part.productPrefix()));
+            throw new InvalidHideCondition(SchemaErrorMessage.of("condition-construct", part.productPrefix()));
         }
         if (node instanceof Ref reference) {
             if (reference.names().size() != 1) {
-                throw new InvalidCondition(SchemaReason.of("condition-level"));
+                throw new InvalidHideCondition(SchemaErrorMessage.of("condition-level"));
             }
             reads.add(reference.names().head());
             return;
         }
         if (node instanceof FunctionInvocation call && !FUNCTIONS.contains(call.function())) {
-            throw new InvalidCondition(SchemaReason.of(
+            throw new InvalidHideCondition(SchemaErrorMessage.of(
                     "condition-function",
                     call.function(),
                     String.join(", ", FUNCTIONS.stream().sorted().toList())));

@@ -47,11 +47,11 @@ public final class Markdown {
         }
     }
 
-    static Optional<SchemaReason> problem(String text) {
+    static Optional<SchemaErrorMessage> problem(String text) {
         if (text.isBlank()) {
-            return Optional.of(SchemaReason.of("text-empty"));
+            return Optional.of(SchemaErrorMessage.of("text-empty"));
         }
-        return OUTSIDE.matcher(text).find() ? Optional.of(SchemaReason.of("markdown")) : Optional.empty();
+        return OUTSIDE.matcher(text).find() ? Optional.of(SchemaErrorMessage.of("markdown")) : Optional.empty();
     }
 
     public static List<Block> blocks(String text) {

@@ -16,10 +16,10 @@ final class NumberCheck {
 
     private NumberCheck() {}
 
-    static Result of(FieldUnderCheck asked, JsonNode sent) {
-        int decimals = asked.field().validation().decimalDigits();
+    static Result of(FieldUnderCheck checkedField, JsonNode sent) {
+        int decimals = checkedField.field().validation().decimalDigits();
         if (!sent.isNumber() || (sent.isFloatingPointNumber() && !Double.isFinite(sent.asDouble(Double.NaN)))) {
-            return unreadable(asked);
+            return unreadable(checkedField);
         }
         BigDecimal number = sent.decimalValue().stripTrailingZeros();
         long digits = (long) number.precision() - number.scale();
@@ -29,27 +29,27 @@ final class NumberCheck {
                     digits > READABLE_DIGITS ? number.round(new MathContext(3)).toString() : number;
             BigDecimal limit = BigDecimal.TEN.pow(WHOLE_DIGITS).subtract(BigDecimal.ONE);
             return number.signum() > 0
-                    ? asked.rejected("max", limit, shortened, null)
-                    : asked.rejected("min", limit.negate(), shortened, null);
+                    ? checkedField.rejected("max", limit, shortened, null)
+                    : checkedField.rejected("min", limit.negate(), shortened, null);
         }
         if (number.scale() > decimals) {
-            return unreadable(asked);
+            return unreadable(checkedField);
         }
         JsonNode value = number.scale() > 0 ? NODES.numberNode(number) : wholeNumber(number.longValueExact());
-        BigDecimal min = asked.field().validation().min();
-        BigDecimal max = asked.field().validation().max();
-        if (asked.complete() && min != null && number.compareTo(min) < 0) {
-            return asked.rejected("min", min, number, value);
+        BigDecimal min = checkedField.field().validation().min();
+        BigDecimal max = checkedField.field().validation().max();
+        if (checkedField.complete() && min != null && number.compareTo(min) < 0) {
+            return checkedField.rejected("min", min, number, value);
         }
-        if (asked.complete() && max != null && number.compareTo(max) > 0) {
-            return asked.rejected("max", max, number, value);
+        if (checkedField.complete() && max != null && number.compareTo(max) > 0) {
+            return checkedField.rejected("max", max, number, value);
         }
-        BigDecimal step = asked.field().validation().increment();
-        if (asked.complete() && step != null && number.remainder(step).signum() != 0) {
-            return asked.rejected(
+        BigDecimal step = checkedField.field().validation().increment();
+        if (checkedField.complete() && step != null && number.remainder(step).signum() != 0) {
+            return checkedField.rejected(
                     "pattern", null, null, value, Map.of("kind", "increment", "example", near(number, step)));
         }
-        return asked.accepted(value);
+        return checkedField.accepted(value);
     }
 
     /** Returns the nearest valid multiples below and above the number. */
@@ -58,14 +58,14 @@ final class NumberCheck {
         return below.toPlainString() + " · " + below.add(step).toPlainString();
     }
 
-    private static Result unreadable(FieldUnderCheck asked) {
-        FormField field = asked.field();
-        Map<String, Object> words = !field.money()
+    private static Result unreadable(FieldUnderCheck checkedField) {
+        FormField field = checkedField.field();
+        Map<String, Object> messageArguments = !field.money()
                 ? Map.of()
                 : field.currency()
                         .<Map<String, Object>>map(it -> Map.of("kind", "money", "example", it))
                         .orElse(Map.of("kind", "amount"));
-        return asked.rejected("type", field.validation().decimalDigits(), null, null, words);
+        return checkedField.rejected("type", field.validation().decimalDigits(), null, null, messageArguments);
     }
 
     /** Returns the same node type that parsing the number again would produce. */

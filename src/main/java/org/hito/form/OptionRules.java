@@ -11,17 +11,17 @@ final class OptionRules {
 
     private OptionRules() {}
 
-    static void check(JsonNode component, Consumer<SchemaReason> refuse) {
+    static void check(JsonNode component, Consumer<SchemaErrorMessage> refuse) {
         boolean later = component.path("valuesKey").isString();
         JsonNode values = component.path("values");
         if (later && !values.isMissingNode()) {
-            refuse.accept(SchemaReason.of("two-sources"));
+            refuse.accept(SchemaErrorMessage.of("two-sources"));
         }
         if (later && component.has("defaultValue")) {
-            refuse.accept(SchemaReason.of("dynamic-default"));
+            refuse.accept(SchemaErrorMessage.of("dynamic-default"));
         }
         if (!later && (!values.isArray() || values.isEmpty())) {
-            refuse.accept(SchemaReason.of("options"));
+            refuse.accept(SchemaErrorMessage.of("options"));
         }
         Set<String> seen = new HashSet<>();
         for (JsonNode option : values) {
@@ -29,19 +29,19 @@ final class OptionRules {
         }
     }
 
-    private static void option(JsonNode option, Set<String> seen, Consumer<SchemaReason> refuse) {
+    private static void option(JsonNode option, Set<String> seen, Consumer<SchemaErrorMessage> refuse) {
         String value = option.path("value").asString("");
         if (!option.path("value").isString() || value.isBlank() || value.length() > LONGEST_VALUE) {
-            refuse.accept(SchemaReason.of("option-value", LONGEST_VALUE));
+            refuse.accept(SchemaErrorMessage.of("option-value", LONGEST_VALUE));
         } else if (!seen.add(value)) {
-            refuse.accept(SchemaReason.of("duplicate", value));
+            refuse.accept(SchemaErrorMessage.of("duplicate", value));
         }
         if (option.path("label").asString("").isBlank()) {
-            refuse.accept(SchemaReason.of("option-label", value));
+            refuse.accept(SchemaErrorMessage.of("option-label", value));
         }
         for (String attribute : option.propertyNames()) {
             if (!attribute.equals("value") && !attribute.equals("label")) {
-                refuse.accept(SchemaReason.of("attribute", attribute));
+                refuse.accept(SchemaErrorMessage.of("attribute", attribute));
             }
         }
     }

@@ -78,9 +78,9 @@ final class ParameterReader {
 
     /** Fills in an activity's name if the user typed its code instead of selecting it. */
     private static void nameActivity(FormField field, ObjectNode data) {
-        String beside = field.properties().getOrDefault("names", "");
-        if (!beside.isEmpty() && data.path(beside).asString("").isBlank()) {
-            ActivityClasses.of(data.path(field.key()).asString("")).ifPresent(it -> data.put(beside, it.shortName()));
+        String nameField = field.properties().getOrDefault("names", "");
+        if (!nameField.isEmpty() && data.path(nameField).asString("").isBlank()) {
+            ActivityClasses.of(data.path(field.key()).asString("")).ifPresent(it -> data.put(nameField, it.shortName()));
         }
     }
 

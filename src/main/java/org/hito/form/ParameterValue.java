@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.hito.form.typed.PlainText;
-import org.hito.form.typed.TypedAmount;
-import org.hito.form.typed.TypedQuantity;
+import org.hito.form.typed.AmountParser;
+import org.hito.form.typed.QuantityParser;
 import org.hito.form.typed.TypedText;
 import org.hito.platform.InvisibleCharacters;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -74,7 +74,7 @@ final class ParameterValue {
     private static JsonNode number(FormField field, String typed, String unit) {
         int decimals = hasThousands(typed) ? Math.min(field.typedDecimals(), 2) : field.typedDecimals();
         Optional<BigDecimal> number =
-                field.money() ? TypedAmount.read(typed, decimals, unit) : TypedQuantity.read(typed, decimals, unit);
+                field.money() ? AmountParser.read(typed, decimals, unit) : QuantityParser.read(typed, decimals, unit);
         return number.map(ParameterValue::exact)
                 .orElseGet(() -> NODES.stringNode(PlainText.withoutControls(typed.strip(), false)));
     }

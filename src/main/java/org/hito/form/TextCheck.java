@@ -23,48 +23,48 @@ final class TextCheck {
 
     private TextCheck() {}
 
-    static Result of(FieldUnderCheck asked, JsonNode sent) {
+    static Result of(FieldUnderCheck checkedField, JsonNode sent) {
         if (!sent.isString()) {
-            return asked.type();
+            return checkedField.type();
         }
-        Integer longest = asked.field().validation().maxLength();
-        Integer shortest = asked.field().validation().minLength();
+        Integer longest = checkedField.field().validation().maxLength();
+        Integer shortest = checkedField.field().validation().minLength();
         String raw = sent.stringValue();
         if (longest != null && raw.length() > 8 * longest + 1000) {
-            return asked.rejected("maxLength", longest, raw.length(), null);
+            return checkedField.rejected("maxLength", longest, raw.length(), null);
         }
-        boolean manyLines = asked.field().type() == FieldType.TEXTAREA;
-        String text = PlainText.of(read(asked.field(), raw));
+        boolean manyLines = checkedField.field().type() == FieldType.TEXTAREA;
+        String text = PlainText.of(read(checkedField.field(), raw));
         if (PlainText.hasControls(text, manyLines)) {
-            return asked.type();
+            return checkedField.type();
         }
         if (text.isEmpty()) {
-            return asked.missing(NODES.nullNode());
+            return checkedField.missing(NODES.nullNode());
         }
-        FieldPattern pattern = asked.field().validation().pattern();
-        if (asked.complete() && pattern != null && isActivity(asked.field()) && !pattern.accepts(text)) {
-            return asked.rejected("pattern", null, null, NODES.stringNode(text), ofActivity(text));
+        FieldPattern pattern = checkedField.field().validation().pattern();
+        if (checkedField.complete() && pattern != null && isActivity(checkedField.field()) && !pattern.accepts(text)) {
+            return checkedField.rejected("pattern", null, null, NODES.stringNode(text), ofActivity(text));
         }
         int length = text.codePointCount(0, text.length());
         StringNode value = NODES.stringNode(text);
         if (longest != null && length > longest) {
-            return asked.rejected("maxLength", longest, length, value);
+            return checkedField.rejected("maxLength", longest, length, value);
         }
-        if (asked.complete() && shortest != null && length < shortest) {
-            return asked.rejected("minLength", shortest, length, value);
+        if (checkedField.complete() && shortest != null && length < shortest) {
+            return checkedField.rejected("minLength", shortest, length, value);
         }
-        if (asked.complete() && pattern != null && !pattern.accepts(text)) {
-            return asked.rejected(
+        if (checkedField.complete() && pattern != null && !pattern.accepts(text)) {
+            return checkedField.rejected(
                     "pattern",
                     null,
                     null,
                     value,
                     pattern.example().isEmpty() ? Map.of("kind", "noExample") : Map.of("example", pattern.example()));
         }
-        TaxId mistyped = asked.complete() ? mistyped(asked.field(), text) : null;
+        TaxId mistyped = checkedField.complete() ? mistyped(checkedField.field(), text) : null;
         return mistyped == null
-                ? asked.accepted(value)
-                : asked.rejected(
+                ? checkedField.accepted(value)
+                : checkedField.rejected(
                         "pattern", null, null, value, Map.of("kind", "checkDigit", "example", mistyped.toString()));
     }
 

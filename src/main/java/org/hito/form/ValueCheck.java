@@ -18,18 +18,18 @@ final class ValueCheck {
     record Result(@Nullable JsonNode value, @Nullable JsonNode seen, @Nullable Rejection error) {}
 
     static Result of(FormField field, @Nullable JsonNode sent, FormDataValidator.Mode mode) {
-        FieldUnderCheck asked = new FieldUnderCheck(field, mode == FormDataValidator.Mode.COMPLETE);
+        FieldUnderCheck checkedField = new FieldUnderCheck(field, mode == FormDataValidator.Mode.COMPLETE);
         if (sent == null || sent.isNull()) {
-            return asked.missing(sent);
+            return checkedField.missing(sent);
         }
         return switch (field.type()) {
-            case TEXTFIELD, TEXTAREA -> TextCheck.of(asked, sent);
-            case NUMBER -> NumberCheck.of(asked, sent);
-            case DATE -> DateCheck.of(asked, sent);
-            case CHECKBOX -> ChoiceCheck.checkbox(asked, sent);
-            case SELECT, RADIO -> ChoiceCheck.singleChoice(asked, sent);
-            case CHECKLIST, TAGLIST -> ChoiceCheck.multipleChoice(asked, sent);
-            case FILES -> ChoiceCheck.documents(asked, sent);
+            case TEXTFIELD, TEXTAREA -> TextCheck.of(checkedField, sent);
+            case NUMBER -> NumberCheck.of(checkedField, sent);
+            case DATE -> DateCheck.of(checkedField, sent);
+            case CHECKBOX -> ChoiceCheck.checkbox(checkedField, sent);
+            case SELECT, RADIO -> ChoiceCheck.singleChoice(checkedField, sent);
+            case CHECKLIST, TAGLIST -> ChoiceCheck.multipleChoice(checkedField, sent);
+            case FILES -> ChoiceCheck.documents(checkedField, sent);
             case GROUP, LIST, TEXT, SEPARATOR -> throw new IllegalArgumentException(field.path() + " holds no value");
         };
     }

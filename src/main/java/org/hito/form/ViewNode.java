@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.form.typed.TypedAmount;
+import org.hito.form.typed.AmountParser;
 import org.hito.form.typed.TypedText;
 import org.hito.platform.web.LargeAmountFormatter;
 import org.jspecify.annotations.Nullable;
@@ -84,8 +84,8 @@ public record ViewNode(
 
     /** Whether it is labelled as optional. A checkbox never is, because it can always be left empty. */
     public boolean optional() {
-        boolean asked = field.type() != FieldType.CHECKBOX && (field.type() != FieldType.LIST || canRemove());
-        return asked
+        boolean applicable = field.type() != FieldType.CHECKBOX && (field.type() != FieldType.LIST || canRemove());
+        return applicable
                 && !field.required()
                 && !field.readonly()
                 && !field.properties().containsKey(FormField.CONDITIONALLY_REQUIRED);
@@ -274,7 +274,7 @@ public record ViewNode(
 
     /** The amount of a money field in words; empty if it is small or is no amount. See {@link LargeAmountFormatter#of}. */
     public String inWords(String scales, Locale locale) {
-        return TypedAmount.read(value, decimals(), unit())
+        return AmountParser.read(value, decimals(), unit())
                 .map(it -> LargeAmountFormatter.of(it, scales, locale))
                 .orElse("");
     }

@@ -7,7 +7,7 @@ import static org.hito.form.TestForms.json;
 
 import java.math.BigDecimal;
 import java.util.Locale;
-import org.hito.form.typed.TypedNumber;
+import org.hito.form.typed.TypedNumberParser;
 import org.hito.platform.TooLarge;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,7 +69,7 @@ class HtmlFormDecoderTest {
                 "1.50;2;1.50"
             })
     void numbersAreReadAsPeopleWriteThem(String entered, int decimals, BigDecimal number) {
-        assertThat(TypedNumber.read(entered, decimals)).hasValue(number);
+        assertThat(TypedNumberParser.read(entered, decimals)).hasValue(number);
     }
 
     @ParameterizedTest

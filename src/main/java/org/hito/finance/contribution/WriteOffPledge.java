@@ -10,7 +10,7 @@ import org.hito.command.Irreversible;
 import org.hito.command.Target;
 import org.hito.finance.period.ClosedYearGuard;
 import org.hito.form.FieldError;
-import org.hito.form.typed.TypedAmount;
+import org.hito.form.typed.AmountParser;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
@@ -81,7 +81,7 @@ class WriteOffPledge implements InputCommand<Contribution, WriteOffPledge.Pledge
     public PledgeWriteOff fromPage(Target target) {
         String typed = Objects.toString(target.parameter(AMOUNT), "");
         BigDecimal amount =
-                typed.isBlank() ? null : TypedAmount.read(typed, DECIMALS, "").orElse(BigDecimal.ZERO);
+                typed.isBlank() ? null : AmountParser.read(typed, DECIMALS, "").orElse(BigDecimal.ZERO);
         return new PledgeWriteOff(amount, target.parameter("grounds"));
     }
 }

@@ -26,20 +26,20 @@ public final class ActivityClasses {
     private record Entry(ActivityClass activity, String name, List<String> words, List<String> everyday) {
 
         /** Returns the distance from the typed text, zero being the best match; empty if a word is missing. */
-        Optional<Integer> distance(String typed, List<String> asked) {
+        Optional<Integer> distance(String typed, List<String> search) {
             if (name.equals(typed)) {
                 return Optional.of(0);
             }
-            if (activity.code().startsWith(typed) || asked.stream().allMatch(it -> begins(words, it))) {
+            if (activity.code().startsWith(typed) || search.stream().allMatch(it -> begins(words, it))) {
                 return Optional.of(name.startsWith(typed) ? 1 : 2);
             }
-            return asked.stream().allMatch(it -> begins(words, it) || begins(everyday, it))
+            return search.stream().allMatch(it -> begins(words, it) || begins(everyday, it))
                     ? Optional.of(3)
                     : Optional.empty();
         }
 
-        private static boolean begins(List<String> words, String asked) {
-            return words.stream().anyMatch(it -> it.startsWith(asked));
+        private static boolean begins(List<String> words, String search) {
+            return words.stream().anyMatch(it -> it.startsWith(search));
         }
     }
 
@@ -53,15 +53,15 @@ public final class ActivityClasses {
      */
     public static List<ActivityClass> search(String typed, int most) {
         String plain = NameNormaliser.of(typed);
-        List<String> asked = words(plain).map(ActivityClasses::singular).toList();
-        if (asked.isEmpty()) {
+        List<String> search = words(plain).map(ActivityClasses::singular).toList();
+        if (search.isEmpty()) {
             return List.of();
         }
         record Found(int distance, int words, ActivityClass activity) {}
         return ALL.stream()
                 .flatMap(it ->
                         it
-                                .distance(plain, asked)
+                                .distance(plain, search)
                                 .map(at -> new Found(at, it.words().size(), it.activity()))
                                 .stream())
                 .sorted(Comparator.comparingInt(Found::distance).thenComparingInt(Found::words))

@@ -51,7 +51,7 @@ public enum TypedText {
     HOUR {
         @Override
         public String read(String typed) {
-            return TypedHour.read(withoutInvisible(typed)).orElse(typed);
+            return TimeOfDayParser.read(withoutInvisible(typed)).orElse(typed);
         }
     },
     /** A class of economic activity. A typed name is converted to its code. */

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.hito.form.typed.DateRange;
-import org.hito.form.typed.TypedQuantity;
+import org.hito.form.typed.QuantityParser;
 import org.hito.platform.InvalidData;
 import org.hito.platform.NameNormaliser;
 import org.hito.spreadsheet.mapping.MappedSheet;
@@ -80,7 +80,7 @@ final class PastRow {
         if (cell.copy()) {
             return fault(key, Message.of("past.problem.merged"));
         }
-        if (cell.text().contains("%") && TypedQuantity.hasOtherSymbol(cell.text(), unit)) {
+        if (cell.text().contains("%") && QuantityParser.hasOtherSymbol(cell.text(), unit)) {
             return fault(key, Message.of("past.problem.percentage", cell.text(), unit));
         }
         Reading<BigDecimal> reading = sheet.numbers(key).read(cell, unit);
@@ -112,7 +112,7 @@ final class PastRow {
         }
         if (!written.isEmpty()
                 && !NameNormaliser.of(written).equals(NameNormaliser.of(unit))
-                && TypedQuantity.powerOfTen("", written, unit).isEmpty()) {
+                && QuantityParser.powerOfTen("", written, unit).isEmpty()) {
             warn("OTHER_UNIT", Message.of("past.warning.other-unit", written, unit));
         }
         return number(key, unit);

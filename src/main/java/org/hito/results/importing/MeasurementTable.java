@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.hito.form.typed.DateRange;
-import org.hito.form.typed.TypedQuantity;
+import org.hito.form.typed.QuantityParser;
 import org.hito.results.indicator.Indicator;
 import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.mapping.Question;
@@ -90,7 +90,7 @@ public final class MeasurementTable {
         }
         if (indicator != null
                 && (!isSameUnit(cell.unit(), indicator.unit())
-                        || TypedQuantity.hasOtherSymbol(cell.amount().text(), indicator.unit()))) {
+                        || QuantityParser.hasOtherSymbol(cell.amount().text(), indicator.unit()))) {
             findings.add(Findings.Kind.OTHER_UNIT, cell.row());
         }
     }
@@ -98,7 +98,7 @@ public final class MeasurementTable {
     private static boolean isSameUnit(String written, String unit) {
         return written.isEmpty()
                 || written.equals(unit)
-                || TypedQuantity.powerOfTen("", written, unit).equals(Optional.of(0));
+                || QuantityParser.powerOfTen("", written, unit).equals(Optional.of(0));
     }
 
     /** In the order of the file, row by row. */

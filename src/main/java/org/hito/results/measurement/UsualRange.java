@@ -3,7 +3,7 @@ package org.hito.results.measurement;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.stream.Stream;
-import org.hito.form.typed.TypedQuantity;
+import org.hito.form.typed.QuantityParser;
 import org.hito.results.indicator.Baseline;
 import org.hito.results.indicator.Indicator;
 
@@ -25,7 +25,7 @@ public record UsualRange(double low, double high, boolean upToHundred) {
                                 .filter(it -> it.series() == indicator.running().number())
                                 .map(Measurement::value))
                 .toList();
-        boolean upToHundred = TypedQuantity.isPercentage(indicator.unit())
+        boolean upToHundred = QuantityParser.isPercentage(indicator.unit())
                 && Stream.concat(known.stream(), targets(indicator)).noneMatch(UsualRange::isAboveHundred);
         double[] sorted = magnitudes(known.stream());
         if (sorted.length > 0) {

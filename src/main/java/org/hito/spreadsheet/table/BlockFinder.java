@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.form.typed.DateOrder;
 import org.hito.form.typed.PeriodKind;
-import org.hito.form.typed.TypedDay;
+import org.hito.form.typed.DayParser;
 import org.hito.spreadsheet.table.Sheet.Line;
 
 /** Divides a sheet where its headings start again, or else at its subtitles. */
@@ -142,7 +142,7 @@ final class BlockFinder {
 
     private static boolean isDate(Line row) {
         return HeadingRows.isPeriod(row.words())
-                || TypedDay.read(row.words(), DateOrder.DMY, PeriodKind.MONTH).isPresent();
+                || DayParser.read(row.words(), DateOrder.DMY, PeriodKind.MONTH).isPresent();
     }
 
     /** The titles of each part, without those that all parts have. */

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import org.hito.form.typed.TypedPeriod;
+import org.hito.form.typed.PeriodParser;
 import org.hito.platform.BadInput;
 import org.hito.spreadsheet.table.Sheet.Line;
 
@@ -61,7 +61,7 @@ final class HeadingRows {
 
     static boolean isYear(String text) {
         return text.length() <= LONGEST_PERIOD
-                && TypedPeriod.wholeYear(NOTE.matcher(text).replaceFirst("")).isPresent();
+                && PeriodParser.wholeYear(NOTE.matcher(text).replaceFirst("")).isPresent();
     }
 
     static boolean isPeriod(String text) {
@@ -70,7 +70,7 @@ final class HeadingRows {
 
     private static boolean isPartOfYear(String text) {
         return text.length() <= LONGEST_PERIOD
-                && TypedPeriod.isPartOfYear(NOTE.matcher(text).replaceFirst(""));
+                && PeriodParser.isPartOfYear(NOTE.matcher(text).replaceFirst(""));
     }
 
     /** Without any known heading, the first row with several cells wins. */

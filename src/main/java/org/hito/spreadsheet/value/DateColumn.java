@@ -8,8 +8,8 @@ import org.hito.form.typed.DateOrder;
 import org.hito.form.typed.DateRange;
 import org.hito.form.typed.FootnoteMarks;
 import org.hito.form.typed.PeriodKind;
-import org.hito.form.typed.TypedDay;
-import org.hito.form.typed.TypedPeriod;
+import org.hito.form.typed.DayParser;
+import org.hito.form.typed.PeriodParser;
 import org.hito.spreadsheet.table.Cell;
 import org.jspecify.annotations.Nullable;
 
@@ -61,7 +61,7 @@ public final class DateColumn {
                         texts,
                         List.of(DateOrder.values()),
                         order,
-                        (text, it) -> TypedDay.read(text, it, PeriodKind.MONTH).map(DateRange::last),
+                        (text, it) -> DayParser.read(text, it, PeriodKind.MONTH).map(DateRange::last),
                         ValueText::date),
                 new PeriodKinds(texts).decide(heading, context, kind),
                 PeriodParts.namesWeeks(heading));
@@ -74,11 +74,11 @@ public final class DateColumn {
 
     static Optional<DateRange> anyReading(String marked) {
         String text = FootnoteMarks.strip(marked);
-        return TypedDay.read(text, DateOrder.DMY, PeriodKind.MONTH)
-                .or(() -> TypedDay.read(text, DateOrder.MDY, PeriodKind.MONTH))
+        return DayParser.read(text, DateOrder.DMY, PeriodKind.MONTH)
+                .or(() -> DayParser.read(text, DateOrder.MDY, PeriodKind.MONTH))
                 .or(() -> text.indexOf('V') < 0 && text.indexOf('v') < 0
                         ? Optional.empty()
-                        : TypedDay.read(text, DateOrder.DMY, PeriodKind.TWO_MONTHS));
+                        : DayParser.read(text, DateOrder.DMY, PeriodKind.TWO_MONTHS));
     }
 
     public Convention<DateOrder> order() {
@@ -91,7 +91,7 @@ public final class DateColumn {
 
     public Reading<DateRange> read(Cell written) {
         Cell cell = new Cell(TIME_OF_SERIAL.matcher(written.text()).replaceFirst(""), written.type(), written.copy());
-        LocalDate stored = cell.type() == Cell.Type.NUMBER_1904 && TypedDay.isSerial(cell.text())
+        LocalDate stored = cell.type() == Cell.Type.NUMBER_1904 && DayParser.isSerial(cell.text())
                 ? START_OF_1904.plusDays(Long.parseLong(cell.text()))
                 : cell.date();
         if (stored != null) {
@@ -108,7 +108,7 @@ public final class DateColumn {
         if (weeks && NUMBERED_WEEK.matcher(text).matches()) {
             return Reading.unread(cell, ValueError.NUMBERED_WEEK);
         }
-        return TypedDay.read(text, order.value(), periodKind.value())
+        return DayParser.read(text, order.value(), periodKind.value())
                 .map(it -> Reading.of(it, !text.equals(cell.text())))
                 .orElseGet(() -> Reading.unread(cell, errorOf(text)));
     }
@@ -118,8 +118,8 @@ public final class DateColumn {
             return ValueError.INCOMPLETE_PERIOD;
         }
         if (anyReading(text).isEmpty()) {
-            return TypedPeriod.isPartOfYear(text) ? ValueError.MISSING_YEAR : ValueError.NOT_A_DATE;
+            return PeriodParser.isPartOfYear(text) ? ValueError.MISSING_YEAR : ValueError.NOT_A_DATE;
         }
-        return TypedPeriod.numeral(text).isPresent() ? ValueError.OTHER_PERIOD_KIND : ValueError.OTHER_DATE_ORDER;
+        return PeriodParser.numeral(text).isPresent() ? ValueError.OTHER_PERIOD_KIND : ValueError.OTHER_DATE_ORDER;
     }
 }

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.hito.form.typed.DecimalSign;
 import org.hito.form.typed.FootnoteMarks;
-import org.hito.form.typed.TypedNumber;
+import org.hito.form.typed.TypedNumberParser;
 import org.hito.spreadsheet.table.Cell;
 import org.hito.spreadsheet.table.NamedCurrency;
 import org.jspecify.annotations.Nullable;
@@ -108,7 +108,7 @@ public final class NumberColumn {
         return value == null || value.scale() <= DECIMALS
                 ? exact
                 : new Reading<>(
-                        TypedNumber.plain(value.setScale(DECIMALS, RoundingMode.HALF_UP)), null, true, exact.marked());
+                        TypedNumberParser.plain(value.setScale(DECIMALS, RoundingMode.HALF_UP)), null, true, exact.marked());
     }
 
     private Reading<BigDecimal> inUnit(Cell cell, String unit) {
@@ -125,7 +125,7 @@ public final class NumberColumn {
         boolean hasOwnScale = cell.percent() || StatedScale.in(cell.text()).isPresent();
         return zeros == 0 || hasOwnScale
                 ? reading
-                : Reading.of(TypedNumber.plain(value.scaleByPowerOfTen(zeros)), reading.marked());
+                : Reading.of(TypedNumberParser.plain(value.scaleByPowerOfTen(zeros)), reading.marked());
     }
 
     private Reading<BigDecimal> exact(Cell cell, String unit) {
@@ -145,12 +145,12 @@ public final class NumberColumn {
         }
         return text.powerOfTen(unit)
                 .map(it -> Reading.of(
-                        TypedNumber.plain(value.get().scaleByPowerOfTen(it)), FootnoteMarks.isMarked(cell.text())))
+                        TypedNumberParser.plain(value.get().scaleByPowerOfTen(it)), FootnoteMarks.isMarked(cell.text())))
                 .orElseGet(() -> Reading.unread(cell, ValueError.OTHER_UNIT));
     }
 
     private static BigDecimal withoutNoise(BigDecimal stored) {
         int wholeDigits = stored.precision() - stored.scale();
-        return TypedNumber.plain(stored.round(new MathContext(Math.max(SHOWN_DIGITS, wholeDigits + DECIMALS))));
+        return TypedNumberParser.plain(stored.round(new MathContext(Math.max(SHOWN_DIGITS, wholeDigits + DECIMALS))));
     }
 }

@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.hito.form.typed.DecimalSign;
 import org.hito.form.typed.FootnoteMarks;
-import org.hito.form.typed.TypedNumber;
-import org.hito.form.typed.TypedQuantity;
+import org.hito.form.typed.TypedNumberParser;
+import org.hito.form.typed.QuantityParser;
 import org.jspecify.annotations.Nullable;
 
 /** The text of a cell, split into the digits of a number and the sign, exponent and unit around them. */
@@ -51,7 +51,7 @@ record NumberText(boolean negative, String prefix, String digits, @Nullable Inte
         if (exponent != null && digits.contains(decimal == DecimalSign.COMMA ? "." : ",")) {
             return Optional.empty();
         }
-        return TypedNumber.read(digits, decimal)
+        return TypedNumberParser.read(digits, decimal)
                 .map(it -> (negative ? it.negate() : it).scaleByPowerOfTen(exponent == null ? 0 : exponent));
     }
 
@@ -77,6 +77,6 @@ record NumberText(boolean negative, String prefix, String digits, @Nullable Inte
     Optional<Integer> powerOfTen(String unit) {
         return DECORATIONS.contains((prefix + suffix).strip())
                 ? Optional.of(0)
-                : TypedQuantity.powerOfTen(prefix.replaceFirst("^\\$", ""), suffix, unit);
+                : QuantityParser.powerOfTen(prefix.replaceFirst("^\\$", ""), suffix, unit);
     }
 }

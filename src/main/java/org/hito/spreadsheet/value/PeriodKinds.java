@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 import org.hito.form.typed.DateOrder;
 import org.hito.form.typed.DateRange;
 import org.hito.form.typed.PeriodKind;
-import org.hito.form.typed.TypedDay;
-import org.hito.form.typed.TypedPeriod;
+import org.hito.form.typed.DayParser;
+import org.hito.form.typed.PeriodParser;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,12 +27,12 @@ final class PeriodKinds {
     private static final List<PeriodKind> COMMON = List.of(PeriodKind.MONTH, PeriodKind.QUARTER, PeriodKind.SEMESTER);
     private static final Pattern RARER = Pattern.compile("(?i)cuatrimestr|bimest|bi-?month|(four|two)[ -]month");
 
-    private final Map<TypedPeriod.Numeral, List<String>> numbered = new EnumMap<>(TypedPeriod.Numeral.class);
+    private final Map<PeriodParser.Numeral, List<String>> numbered = new EnumMap<>(PeriodParser.Numeral.class);
     private final List<String> periods;
 
     PeriodKinds(List<String> texts) {
         texts.forEach(
-                text -> TypedPeriod.numeral(text).ifPresent(it -> numbered.computeIfAbsent(it, key -> new ArrayList<>())
+                text -> PeriodParser.numeral(text).ifPresent(it -> numbered.computeIfAbsent(it, key -> new ArrayList<>())
                         .add(text)));
         periods = numbered.values().stream().flatMap(List::stream).toList();
     }
@@ -55,7 +55,7 @@ final class PeriodKinds {
             return byCells;
         }
         // Months are often padded with a zero. Longer periods rarely are, and then they start again each year.
-        boolean paddedMonths = numbered.containsKey(TypedPeriod.Numeral.TWO_DIGITS)
+        boolean paddedMonths = numbered.containsKey(PeriodParser.Numeral.TWO_DIGITS)
                 && (lastDays(PeriodKind.MONTH)
                                         .map(LocalDate::getYear)
                                         .distinct()
@@ -75,7 +75,7 @@ final class PeriodKinds {
     }
 
     private Convention<PeriodKind> byCells(List<PeriodKind> kinds, @Nullable PeriodKind answer) {
-        boolean roman = numbered.keySet().equals(Set.of(TypedPeriod.Numeral.ROMAN));
+        boolean roman = numbered.keySet().equals(Set.of(PeriodParser.Numeral.ROMAN));
         return Convention.decide(
                 periods,
                 kinds.stream().filter(it -> !roman || it != PeriodKind.MONTH).toList(),
@@ -100,6 +100,6 @@ final class PeriodKinds {
     }
 
     private static Optional<LocalDate> read(String text, PeriodKind kind) {
-        return TypedDay.read(text, DateOrder.DMY, kind).map(DateRange::last);
+        return DayParser.read(text, DateOrder.DMY, kind).map(DateRange::last);
     }
 }

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.hito.form.typed.DateRange;
 import org.hito.form.typed.FootnoteMarks;
 import org.hito.form.typed.PeriodKind;
-import org.hito.form.typed.TypedPeriod;
+import org.hito.form.typed.PeriodParser;
 import org.hito.platform.NameNormaliser;
 import org.hito.spreadsheet.table.Cell;
 
@@ -50,11 +50,11 @@ public final class PeriodParts {
     private PeriodParts() {}
 
     public static boolean isYear(Cell cell) {
-        return TypedPeriod.wholeYear(cell.text()).isPresent();
+        return PeriodParser.wholeYear(cell.text()).isPresent();
     }
 
     public static boolean isPartOfYear(Cell cell) {
-        return TypedPeriod.isPartOfYear(cell.text());
+        return PeriodParser.isPartOfYear(cell.text());
     }
 
     /**
@@ -71,7 +71,7 @@ public final class PeriodParts {
         for (int i = 0; i < cells.size(); i++) {
             Cell cell = cells.get(i);
             Optional<Integer> asYear =
-                    TypedPeriod.wholeYear(GROUPED_YEAR.matcher(cell.text()).replaceFirst("$1$2"));
+                    PeriodParser.wholeYear(GROUPED_YEAR.matcher(cell.text()).replaceFirst("$1$2"));
             if (year.isEmpty() && asYear.isPresent()) {
                 year = asYear;
             } else if (DAY_HEADINGS.contains(NameNormaliser.of(headings.get(i))) && !DateColumn.isDate(cell)) {

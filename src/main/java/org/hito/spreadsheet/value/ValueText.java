@@ -7,7 +7,7 @@ import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
 import java.time.format.FormatStyle;
 import java.util.Locale;
-import org.hito.form.typed.TypedNumber;
+import org.hito.form.typed.TypedNumberParser;
 
 /** Prints numbers and dates so that they cannot be misread, whatever conventions the reader is used to. */
 public final class ValueText {
@@ -21,7 +21,7 @@ public final class ValueText {
         DecimalFormatSymbols symbols = DecimalFormatSymbols.getInstance(locale);
         symbols.setGroupingSeparator('\u00a0');
         DecimalFormat format = new DecimalFormat("#,##0", symbols);
-        int decimals = TypedNumber.plain(number).scale();
+        int decimals = TypedNumberParser.plain(number).scale();
         format.setMinimumFractionDigits(decimals == GROUP_SIZE ? decimals + 1 : decimals);
         return format.format(number);
     }

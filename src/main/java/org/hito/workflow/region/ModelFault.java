@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 import org.camunda.bpm.model.xml.instance.ModelElementInstance;
-import org.hito.form.SchemaReason;
+import org.hito.form.SchemaErrorMessage;
 import org.hito.platform.MessageBundles;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
@@ -38,7 +38,7 @@ public record ModelFault(
     }
 
     /** The check also runs on the command line, without an application context. */
-    private static final MessageSource MESSAGES = MessageBundles.of(SchemaReason.BUNDLE, "i18n/workflow");
+    private static final MessageSource MESSAGES = MessageBundles.of(SchemaErrorMessage.BUNDLE, "i18n/workflow");
 
     public static ModelFault error(String file, String element, String key, Object... arguments) {
         return new ModelFault(file, element, Severity.ERROR, key, List.of(arguments));

@@ -24,11 +24,11 @@ class MutatedTextTest {
             })
     void everyReaderCopesWithDamagedText(String valid) {
         Mutator.check(it -> it.text(valid), text -> {
-            TypedAmount.read(text, 2, "COP");
-            TypedQuantity.read(text, 2, "millones de pesos");
-            TypedNumber.read(text, 2);
-            TypedHour.read(text);
-            TypedDay.read(text, DateOrder.DMY, PeriodKind.MONTH);
+            AmountParser.read(text, 2, "COP");
+            QuantityParser.read(text, 2, "millones de pesos");
+            TypedNumberParser.read(text, 2);
+            TimeOfDayParser.read(text);
+            DayParser.read(text, DateOrder.DMY, PeriodKind.MONTH);
             Stream.of(TypedText.values()).forEach(it -> it.read(text));
             TaxId.read(text);
             Region.parse(text);

@@ -15,9 +15,9 @@ import java.util.regex.Pattern;
 
 /**
  * Reads a day as people and spreadsheets write it: {@code 2025-12-31}, {@code 31/12/25}, {@code 31 de diciembre de 2025}, a workbook's
- * serial number, or a {@linkplain TypedPeriod period}.
+ * serial number, or a {@linkplain PeriodParser period}.
  */
-public final class TypedDay {
+public final class DayParser {
 
     private static final String DAY = "(?<day>\\d{1,2})(?:st|nd|rd|th|[º°o])?";
     private static final String MONTH = "(?<month>\\d{1,2})";
@@ -38,7 +38,7 @@ public final class TypedDay {
     private static final LocalDate SERIAL_ZERO = LocalDate.of(1899, 12, 30);
     private static final int MAX_LENGTH = 80;
 
-    private TypedDay() {}
+    private DayParser() {}
 
     /** Whether the text is read as a spreadsheet's count of days since 1900. */
     public static boolean isSerial(String text) {
@@ -55,7 +55,7 @@ public final class TypedDay {
         }
         String text = WEEKDAY_OR_TIME.matcher(DatePatterns.normalise(typed)).replaceAll("");
         try {
-            return day(text, order).map(DateRange::of).or(() -> TypedPeriod.read(text, kind));
+            return day(text, order).map(DateRange::of).or(() -> PeriodParser.read(text, kind));
         } catch (DateTimeException noSuchDay) {
             return Optional.empty();
         }

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  * Reads years and their parts as statistical offices publish them: {@code 202609}, {@code 2026M03}, {@code I-2024},
  * {@code 1er semestre 2026}, {@code Nov 21 - Ene 22}.
  */
-public final class TypedPeriod {
+public final class PeriodParser {
 
     private static final List<Pattern> ORDINALS = patterns(
             "i|primero?|first", "ii|segundo|second", "iii|tercero?|third", "iv|cuarto|fourth", "v|quinto", "vi|sexto");
@@ -62,11 +62,11 @@ public final class TypedPeriod {
 
     private static final int MONTHS_IN_YEAR = 12;
 
-    private TypedPeriod() {}
+    private PeriodParser() {}
 
     /** The year, if the text is nothing but a year and its {@link FootnoteMarks}. */
     public static Optional<Integer> wholeYear(String typed) {
-        return match(YEARS, DatePatterns.normalise(FootnoteMarks.strip(typed))).map(TypedPeriod::year);
+        return match(YEARS, DatePatterns.normalise(FootnoteMarks.strip(typed))).map(PeriodParser::year);
     }
 
     /** Whether the text names a month, quarter or semester without its year. Bare digits do not count. */
@@ -100,7 +100,7 @@ public final class TypedPeriod {
                 .or(() -> match(MONTHS, text)
                         .map(it -> PeriodKind.MONTH.range(year(it), DatePatterns.month(it.group("month")))))
                 .or(() -> match(NAMED, text).map(it -> numbered(it, kind(it.group("kind")))))
-                .or(() -> match(SPANS, text).flatMap(TypedPeriod::span));
+                .or(() -> match(SPANS, text).flatMap(PeriodParser::span));
     }
 
     private static DateRange numbered(Matcher period, PeriodKind kind) {

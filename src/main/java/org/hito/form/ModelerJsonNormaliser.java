@@ -9,14 +9,14 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Removes or rewrites harmless extra attributes that Camunda Modeler saves in a form's JSON, before the form is validated. */
-final class ModelerExtras {
+final class ModelerJsonNormaliser {
 
     /** Hito adds its own buttons and spacing. */
     private static final Set<String> LAYOUT_ONLY = Set.of("button", "spacer");
 
     private static final List<String> LIMITS = List.of("minLength", "maxLength", "min", "max");
 
-    private ModelerExtras() {}
+    private ModelerJsonNormaliser() {}
 
     static void normalise(ObjectNode form) {
         form.remove("versionTag");
@@ -37,7 +37,7 @@ final class ModelerExtras {
                 FieldType.named(component.path("type").asString("")).ifPresent(it -> component(it, component, own));
             }
         }
-        components.removeIf(ModelerExtras::showsNothing);
+        components.removeIf(ModelerJsonNormaliser::showsNothing);
     }
 
     private static boolean showsNothing(JsonNode component) {
@@ -52,7 +52,7 @@ final class ModelerExtras {
         }
         removeUnused(component, it -> ComponentAttributes.allows(type, it));
         if (component.path("conditional") instanceof ObjectNode conditional
-                && conditional.valueStream().allMatch(ModelerExtras::isOff)) {
+                && conditional.valueStream().allMatch(ModelerJsonNormaliser::isOff)) {
             component.remove("conditional");
         }
         if (component.path("validate") instanceof ObjectNode validate) {

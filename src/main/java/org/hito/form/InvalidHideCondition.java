@@ -1,18 +1,18 @@
 package org.hito.form;
 
 /** Thrown if the expression that hides a form field uses unsupported parts of FEEL, Camunda's expression language. */
-final class InvalidCondition extends IllegalArgumentException {
+final class InvalidHideCondition extends IllegalArgumentException {
 
     private static final long serialVersionUID = 1L;
 
-    private final transient SchemaReason reason;
+    private final transient SchemaErrorMessage reason;
 
-    InvalidCondition(SchemaReason reason) {
+    InvalidHideCondition(SchemaErrorMessage reason) {
         super(reason.english());
         this.reason = reason;
     }
 
-    SchemaReason reason() {
+    SchemaErrorMessage reason() {
         return reason;
     }
 }

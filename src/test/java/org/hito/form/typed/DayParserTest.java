@@ -7,7 +7,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class TypedDayTest {
+class DayParserTest {
 
     @ParameterizedTest
     @CsvSource({
@@ -35,7 +35,7 @@ class TypedDayTest {
         "2025 S2, 2025-12-31"
     })
     void a_day_is_read_however_it_is_written(String typed, LocalDate day) {
-        assertThat(TypedDay.read(typed, DateOrder.DMY, PeriodKind.MONTH).map(DateRange::last))
+        assertThat(DayParser.read(typed, DateOrder.DMY, PeriodKind.MONTH).map(DateRange::last))
                 .contains(day);
     }
 
@@ -49,7 +49,7 @@ class TypedDayTest {
         "15/03/2025, 2025-03-15"
     })
     void what_begins_in_a_period_begins_with_it(String typed, LocalDate day) {
-        assertThat(TypedDay.read(typed, DateOrder.DMY, PeriodKind.MONTH).map(DateRange::first))
+        assertThat(DayParser.read(typed, DateOrder.DMY, PeriodKind.MONTH).map(DateRange::first))
                 .contains(day);
     }
 
@@ -67,7 +67,7 @@ class TypedDayTest {
                 "3er semestre 2025"
             })
     void what_is_no_day_is_none(String typed) {
-        assertThat(TypedDay.read(typed, DateOrder.DMY, PeriodKind.MONTH).map(DateRange::last))
+        assertThat(DayParser.read(typed, DateOrder.DMY, PeriodKind.MONTH).map(DateRange::last))
                 .isEmpty();
     }
 }

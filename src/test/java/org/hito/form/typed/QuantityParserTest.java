@@ -6,7 +6,7 @@ import java.math.BigDecimal;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class TypedQuantityTest {
+class QuantityParserTest {
 
     @ParameterizedTest
     @CsvSource(
@@ -28,7 +28,7 @@ class TypedQuantityTest {
             80 m2                   | m²                       | 80
             """)
     void readsTheNumberInTheUnitOfTheField(String typed, String unit, BigDecimal expected) {
-        assertThat(TypedQuantity.read(typed, 2, unit)).contains(expected);
+        assertThat(QuantityParser.read(typed, 2, unit)).contains(expected);
     }
 
     @ParameterizedTest
@@ -46,7 +46,7 @@ class TypedQuantityTest {
             3 millones      | ''
             """)
     void rejectsOtherUnitsAndAmbiguousNumbers(String typed, String unit) {
-        assertThat(TypedQuantity.read(typed, 2, unit)).isEmpty();
+        assertThat(QuantityParser.read(typed, 2, unit)).isEmpty();
     }
 
     @ParameterizedTest
@@ -54,6 +54,6 @@ class TypedQuantityTest {
             delimiter = '|',
             value = {"325,5 millones|325500000", "500 mil pesos|500000", "2 mill.|2000000"})
     void readsAmountsWithAScale(String typed, BigDecimal expected) {
-        assertThat(TypedAmount.read(typed, 2, "COP")).contains(expected);
+        assertThat(AmountParser.read(typed, 2, "COP")).contains(expected);
     }
 }

@@ -6,12 +6,12 @@ import org.hito.platform.MessageBundles;
 import org.springframework.context.MessageSourceResolvable;
 
 /** A localisable message, from {@link #BUNDLE}, that says why a form definition is invalid. */
-public record SchemaReason(String key, List<Object> arguments) implements MessageSourceResolvable {
+public record SchemaErrorMessage(String key, List<Object> arguments) implements MessageSourceResolvable {
 
     public static final String BUNDLE = "i18n/form";
 
-    static SchemaReason of(String key, Object... arguments) {
-        return new SchemaReason(key, List.of(arguments));
+    static SchemaErrorMessage of(String key, Object... arguments) {
+        return new SchemaErrorMessage(key, List.of(arguments));
     }
 
     @Override

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  * millones}, and the short form of Hito's pages, {@code 1,5 M}. Rejects an amount marked with a currency other than the
  * field's, because it would be stored in the wrong currency.
  */
-public final class TypedAmount {
+public final class AmountParser {
     private static final int CENTS = 2;
     private static final int MAX_LENGTH = 200;
     private static final Map<String, String> MARKS = Map.of(
@@ -24,7 +24,7 @@ public final class TypedAmount {
     private static final int MILLION = 6;
     private static final int THOUSAND = 3;
 
-    private TypedAmount() {}
+    private AmountParser() {}
 
     /** @param currency the currency code; empty if it is unknown */
     public static Optional<BigDecimal> read(String typed, int decimals, String currency) {
@@ -32,19 +32,19 @@ public final class TypedAmount {
             return Optional.empty();
         }
         String marks = currency.isEmpty() ? "\\$" : MARKS.getOrDefault(currency, Pattern.quote(currency));
-        String text = TypedNumber.bare(typed)
+        String text = TypedNumberParser.bare(typed)
                 .replaceFirst("(?iu)^(?:" + marks + ")+", "")
                 .replaceFirst("(?iu)(?:" + marks + ")+$", "")
                 .replaceFirst("(?i)(?:[.,](?:oo|-)|=)$", "")
                 .replaceFirst("(?<=[0-9])M$", "millones");
         Matcher scaled = SCALED.matcher(text);
         if (!scaled.matches()) {
-            return TypedNumber.read(text, decimals);
+            return TypedNumberParser.read(text, decimals);
         }
         int zeros = (scaled.group(3) == null ? 0 : MILLION) + (scaled.group(2) == null ? 0 : THOUSAND);
         return Optional.of(scaled.group(1))
                 .filter(it -> !EITHER.matcher(it).matches())
-                .flatMap(it -> TypedNumber.read(it, CENTS))
-                .map(it -> TypedNumber.plain(it.scaleByPowerOfTen(zeros)));
+                .flatMap(it -> TypedNumberParser.read(it, CENTS))
+                .map(it -> TypedNumberParser.plain(it.scaleByPowerOfTen(zeros)));
     }
 }

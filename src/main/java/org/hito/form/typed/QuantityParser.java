@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * Reads a number that is typed with its unit or scale, such as {@code 11,5 %}, {@code 40 empresas} or {@code 325,5 millones}. The result is
  * in the field's unit: "325,5 millones" is 325.5 in a field that counts millions. Any other unit makes the text unreadable.
  */
-public final class TypedQuantity {
+public final class QuantityParser {
 
     private static final int MAX_LENGTH = 200;
     private static final Pattern PARTS = Pattern.compile("([^0-9-]*)(-?[0-9](?:[0-9.,' ]*[0-9])?)(.*)");
@@ -36,11 +36,11 @@ public final class TypedQuantity {
             spelling("/|\\b(per|cada)\\b", " por "),
             spelling("\\b(de|of)\\b|[().]", " "));
 
-    private TypedQuantity() {}
+    private QuantityParser() {}
 
     /** @param unit of the field; if it is empty, only a plain number is read */
     public static Optional<BigDecimal> read(String typed, int decimals, String unit) {
-        Optional<BigDecimal> plain = TypedNumber.read(typed, decimals);
+        Optional<BigDecimal> plain = TypedNumberParser.read(typed, decimals);
         if (plain.isPresent() || unit.isBlank() || typed.length() > MAX_LENGTH) {
             return plain;
         }
@@ -54,8 +54,8 @@ public final class TypedQuantity {
             return Optional.empty();
         }
         return powerOfTen(parts.group(1), parts.group(3), unit)
-                .flatMap(power -> TypedNumber.read(parts.group(2), decimals)
-                        .map(it -> TypedNumber.plain(it.scaleByPowerOfTen(power))));
+                .flatMap(power -> TypedNumberParser.read(parts.group(2), decimals)
+                        .map(it -> TypedNumberParser.plain(it.scaleByPowerOfTen(power))));
     }
 
     /** The power of ten that converts a number with this text around it to the unit; empty if the text names another unit. */

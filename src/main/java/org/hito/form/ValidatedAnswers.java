@@ -8,7 +8,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Collects the answers of one form, group or list row during validation. Conditions that hide fields also see invalid
  * answers of the right type, so that one mistake does not hide the fields that depend on it.
  */
-final class LevelAnswers {
+final class ValidatedAnswers {
     private final ObjectNode valid = JsonNodeFactory.instance.objectNode();
     private final ObjectNode seen = JsonNodeFactory.instance.objectNode();
 

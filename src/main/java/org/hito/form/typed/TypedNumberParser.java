@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Parses a number as people write it: 1.234.567,5 as well as 1,234,567.5 and 1'234.567. Ambiguous input is rejected. */
-public final class TypedNumber {
+public final class TypedNumberParser {
     private static final Pattern WRITTEN = Pattern.compile("-?[0-9]{1,30}(?:[.,'][0-9]{1,30}){0,12}");
     private static final Pattern GROUPED =
             Pattern.compile("-?[0-9]+|-?[1-9][0-9]{0,2}(?:(?:['.][0-9]{3})+|(?:[',][0-9]{3})+)");
@@ -14,7 +14,7 @@ public final class TypedNumber {
     private static final Pattern APOSTROPHE = Pattern.compile("[\u2019\u2018\u00b4`]");
     private static final int OF_A_GROUP = 3;
 
-    private TypedNumber() {}
+    private TypedNumberParser() {}
 
     /**
      * @param decimals the decimals that the field allows; three digits after a single separator mean thousands, unless it
