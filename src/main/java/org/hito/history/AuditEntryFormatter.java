@@ -188,17 +188,17 @@ public class AuditEntryFormatter {
         if (!(own.remove(REPEATED) instanceof Map<?, ?> values)) {
             return plain(entry);
         }
-        Map<String, @Nullable Object> told = new HashMap<>(Objects.requireNonNullElse(other.data(), Map.of()));
-        told.keySet().retainAll(FORM);
-        values.forEach((key, value) -> told.put(String.valueOf(key), value));
-        List<Line> filled = corrections.filled(other.with(told));
+        Map<String, @Nullable Object> shownData = new HashMap<>(Objects.requireNonNullElse(other.data(), Map.of()));
+        shownData.keySet().retainAll(FORM);
+        values.forEach((key, value) -> shownData.put(String.valueOf(key), value));
+        List<Line> filled = corrections.filled(other.with(shownData));
         if (!filled.isEmpty()) {
-            told.remove("data");
+            shownData.remove("data");
         }
         return Stream.concat(
                         plain(entry.with(own)).stream(),
                         // erased values are the subject of this entry, so they are not hidden as technical
-                        Stream.concat(filled.stream(), plain(other.with(told)).stream())
+                        Stream.concat(filled.stream(), plain(other.with(shownData)).stream())
                                 .map(Line::open))
                 .filter(it -> !FORM.contains(it.key) || values.containsKey(it.key))
                 .distinct()
@@ -261,9 +261,9 @@ public class AuditEntryFormatter {
                 add(lines, event, key + "[" + (i + 1) + "]", list.get(i));
             }
         } else {
-            String words = value == null ? "" : values.of(event, last(key), value);
-            if (!words.isEmpty() && !PLACE_OF_PAPER.matcher(key).matches()) {
-                lines.add(new Line(key, null, words));
+            String formatted = value == null ? "" : values.of(event, last(key), value);
+            if (!formatted.isEmpty() && !PLACE_OF_PAPER.matcher(key).matches()) {
+                lines.add(new Line(key, null, formatted));
             }
         }
     }

@@ -67,13 +67,13 @@ public class AuditExportColumns {
     private static final Set<String> NUMBERS = Set.of(ROUND, AMOUNT, "released");
 
     private final AuditNames names;
-    private final AuditValueFormatter words;
+    private final AuditValueFormatter valueFormatter;
     private final EntryLabels labels;
     private final RoundList rounds;
 
-    AuditExportColumns(AuditNames names, AuditValueFormatter words, EntryLabels labels, RoundList rounds) {
+    AuditExportColumns(AuditNames names, AuditValueFormatter valueFormatter, EntryLabels labels, RoundList rounds) {
         this.names = names;
-        this.words = words;
+        this.valueFormatter = valueFormatter;
         this.labels = labels;
         this.rounds = rounds;
     }
@@ -105,7 +105,7 @@ public class AuditExportColumns {
                             }
                             return value == null || NUMBERS.contains(key) && value instanceof Number
                                     ? value
-                                    : AuditNames.withNames(words.of(it.event(), keyFor(it, key), value), known);
+                                    : AuditNames.withNames(valueFormatter.of(it.event(), keyFor(it, key), value), known);
                         })
                         .toList())
                 .toList();

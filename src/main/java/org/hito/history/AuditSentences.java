@@ -132,7 +132,7 @@ class AuditSentences {
     private final DateFormatter dateFormatter;
     private final Amounts amounts;
     private final ItemTitles titles;
-    private final RejectionTexts refusals;
+    private final RejectionTexts rejectionTexts;
     private final FormLabels forms;
     private final UrlDescriber paths;
     private final MessageSource messages;
@@ -143,7 +143,7 @@ class AuditSentences {
             DateFormatter dateFormatter,
             Amounts amounts,
             ItemTitles titles,
-            RejectionTexts refusals,
+            RejectionTexts rejectionTexts,
             FormLabels forms,
             UrlDescriber paths,
             MessageSource messages) {
@@ -152,59 +152,59 @@ class AuditSentences {
         this.dateFormatter = dateFormatter;
         this.amounts = amounts;
         this.titles = titles;
-        this.refusals = refusals;
+        this.rejectionTexts = rejectionTexts;
         this.forms = forms;
         this.paths = paths;
         this.messages = messages;
     }
 
     /**
-     * @param actor the name of the author, or null for the system
+     * @param actingUserName the name of the author, or null for the system
      * @param about the task's subject, or null if it is obvious; tasks have the same name in every project
      * @param names of the ids in the entry
      */
-    String of(HistoryEntry entry, @Nullable String actor, @Nullable String about, Map<UUID, String> names) {
+    String of(HistoryEntry entry, @Nullable String actingUserName, @Nullable String about, Map<UUID, String> names) {
         Map<String, @Nullable Object> data = entry.data() == null ? Map.of() : entry.data();
-        Map<String, String> told = new HashMap<>();
+        Map<String, String> placeholders = new HashMap<>();
         data.forEach((key, value) -> {
-            told.put(key, named(brief(format(key, value)), names));
+            placeholders.put(key, named(brief(format(key, value)), names));
             if (value instanceof Map<?, ?> change && change.get("before") != null) {
-                told.put(key + ".before", format(key, change.get("before")));
+                placeholders.put(key + ".before", format(key, change.get("before")));
             }
         });
         if (data.get("process") instanceof String process && data.get("element") instanceof String element) {
             String step = models.label(process, element, LocaleContextHolder.getLocale());
-            told.put("name", about == null ? step : step + ": " + about);
+            placeholders.put("name", about == null ? step : step + ": " + about);
         }
         if (entry.event().equals(REFUSED)) {
-            told.put("detail", refusals.describe(data));
+            placeholders.put("detail", rejectionTexts.describe(data));
         }
         if (data.get(AuditNames.PATH) instanceof String path) {
-            told.put(AuditNames.PATH, paths.describe(path, names));
+            placeholders.put(AuditNames.PATH, paths.describe(path, names));
         }
         if (entry.event().startsWith(OF_PEOPLE)
-                && !told.getOrDefault(PERSON, "").isEmpty()) {
-            told.put("name", told.get(PERSON));
+                && !placeholders.getOrDefault(PERSON, "").isEmpty()) {
+            placeholders.put("name", placeholders.get(PERSON));
         }
-        if (entry.event().equals(UPLOADED) && told.remove(FORM) != null) {
-            forms.title(String.valueOf(data.get(FORM))).ifPresent(it -> told.put(FORM, it));
+        if (entry.event().equals(UPLOADED) && placeholders.remove(FORM) != null) {
+            forms.title(String.valueOf(data.get(FORM))).ifPresent(it -> placeholders.put(FORM, it));
         }
-        told.put("actor", actor == null ? text("audit.process", "") : actor);
-        return messageFormatter.format(key(entry, data, told), told).strip();
+        placeholders.put("actor", actingUserName == null ? text("audit.process", "") : actingUserName);
+        return messageFormatter.format(key(entry, data, placeholders), placeholders).strip();
     }
 
     /** Replaces an id with its name, or with nothing if it no longer has one. */
-    private static String named(String words, Map<UUID, String> names) {
-        return Ids.find(words).map(it -> names.getOrDefault(it, "")).orElse(words);
+    private static String named(String text, Map<UUID, String> names) {
+        return Ids.find(text).map(it -> names.getOrDefault(it, "")).orElse(text);
     }
 
     /** Shortens a hash to its start; the full value is shown with the entry's data. */
-    private static String brief(String words) {
-        return FINGERPRINT.matcher(words).matches() ? words.substring(0, SHOWN) + "…" : words;
+    private static String brief(String text) {
+        return FINGERPRINT.matcher(text).matches() ? text.substring(0, SHOWN) + "…" : text;
     }
 
     /** Picks the message key. If data are hidden from the user, it picks a sentence without them. */
-    private static String key(HistoryEntry entry, Map<String, @Nullable Object> data, Map<String, String> told) {
+    private static String key(HistoryEntry entry, Map<String, @Nullable Object> data, Map<String, String> placeholders) {
         if (data.containsKey(HistoryRedactor.WITHHELD)) {
             return "history.withheld";
         }
@@ -215,10 +215,10 @@ class AuditSentences {
             return "trail.project.unseen";
         }
         String needed = BRIEF.get(entry.event());
-        if (needed != null && told.getOrDefault(needed, "").isEmpty()) {
+        if (needed != null && placeholders.getOrDefault(needed, "").isEmpty()) {
             return "trail." + entry.event() + ".brief";
         }
-        if (entry.event().equals(UPLOADED) && told.containsKey(FORM)) {
+        if (entry.event().equals(UPLOADED) && placeholders.containsKey(FORM)) {
             return "trail." + UPLOADED + ".in-form";
         }
         if (entry.event().equals("council.round-adjourned") && data.get("session") != null) {

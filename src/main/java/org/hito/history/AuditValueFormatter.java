@@ -35,7 +35,7 @@ public class AuditValueFormatter {
     private static final String FIELD = "field";
 
     private final AuditSentences sentences;
-    private final RejectionTexts refusals;
+    private final RejectionTexts rejectionTexts;
     private final FormLabels forms;
     private final Models models;
     private final EntryLabels labels;
@@ -46,13 +46,13 @@ public class AuditValueFormatter {
 
     AuditValueFormatter(
             AuditSentences sentences,
-            RejectionTexts refusals,
+            RejectionTexts rejectionTexts,
             FormLabels forms,
             Models models,
             EntryLabels labels,
             SearchableMessageSource texts) {
         this.sentences = sentences;
-        this.refusals = refusals;
+        this.rejectionTexts = rejectionTexts;
         this.forms = forms;
         this.models = models;
         this.labels = labels;
@@ -62,7 +62,7 @@ public class AuditValueFormatter {
     /** Returns the title of a form or model that an entry refers to with its version, such as {@code decide-gate:1}. */
     public String ofReference(String reference) {
         String key = reference.replaceFirst(":\\d+$", "");
-        String table = refusals.text("DecisionTable." + key);
+        String table = rejectionTexts.text("DecisionTable." + key);
         String name = forms.title(key)
                 .orElseGet(() -> table.isEmpty() ? models.name(key, LocaleContextHolder.getLocale()) : table);
         return name.equals(key) ? forms.ownTitle(key) : name;
@@ -78,10 +78,10 @@ public class AuditValueFormatter {
      * reason.
      */
     Map<String, @Nullable Object> describeRejection(Map<String, @Nullable Object> data) {
-        Map<String, @Nullable Object> told = new HashMap<>(data);
-        told.keySet().removeAll(Set.of(PROBLEM, "detail", "figures"));
-        told.put("refusal", refusals.describe(data));
-        return told;
+        Map<String, @Nullable Object> shownData = new HashMap<>(data);
+        shownData.keySet().removeAll(Set.of(PROBLEM, "detail", "figures"));
+        shownData.put("refusal", rejectionTexts.describe(data));
+        return shownData;
     }
 
     /** @param event the event that the value belongs to; needed because several enums may share a constant name */
@@ -91,19 +91,19 @@ public class AuditValueFormatter {
             return String.join(
                     all.stream().allMatch(it -> it.endsWith(".")) && key.equals("reasons") ? " " : ", ", all);
         }
-        String said = sentences.format(key, value);
+        String formatted = sentences.format(key, value);
         if (key.equals("size") && value instanceof Number && event.startsWith("document.")) {
-            return refusals.text("document.bytes").replace("{0}", said);
+            return rejectionTexts.text("document.bytes").replace("{0}", formatted);
         }
         // entries have always stored the text "null" for a firm without a chain link
         if (key.equals("chainLink") && "null".equals(value)) {
             return "";
         }
-        if (!(value instanceof String kept) || !said.equals(kept)) {
-            return said;
+        if (!(value instanceof String kept) || !formatted.equals(kept)) {
+            return formatted;
         }
         if (key.equals(PROBLEM) && event.equals(REFUSED)) {
-            return refusals.ofType(kept);
+            return rejectionTexts.ofType(kept);
         }
         if (key.equals(FIELD)) {
             return labels.of(kept).words();
@@ -137,10 +137,10 @@ public class AuditValueFormatter {
                 .max(Comparator.comparing((String it) -> likeness(it, last, parts))
                         .thenComparing(Comparator.reverseOrder()));
         return text.filter(it -> likeness(it, last, parts) > OF_KEY)
-                .map(refusals::text)
+                .map(rejectionTexts::text)
                 .or(() -> forms.choice(key, constant))
                 .or(() -> ofPage(last, constant))
-                .or(() -> text.map(refusals::text))
+                .or(() -> text.map(rejectionTexts::text))
                 .orElse(constant);
     }
 
@@ -151,11 +151,11 @@ public class AuditValueFormatter {
                         .toLowerCase(Locale.ROOT)
                         .endsWith("." + key + "." + constant.toLowerCase(Locale.ROOT)))
                 .findFirst()
-                .map(refusals::text);
+                .map(rejectionTexts::text);
     }
 
     private String textOr(String key, String otherwise) {
-        String text = refusals.text(key);
+        String text = rejectionTexts.text(key);
         return text.isEmpty() ? otherwise : text;
     }
 

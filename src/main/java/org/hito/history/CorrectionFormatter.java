@@ -106,9 +106,9 @@ class CorrectionFormatter {
                 add(lines, schema, path + "[" + i + "]", rows.get(i));
             }
         } else {
-            String words = format(schema, path, answer);
-            if (!words.isEmpty()) {
-                lines.add(new Line(path, label(schema, path), null, words));
+            String formatted = format(schema, path, answer);
+            if (!formatted.isEmpty()) {
+                lines.add(new Line(path, label(schema, path), null, formatted));
             }
         }
     }

@@ -65,7 +65,7 @@ public class DifferenceFormatter {
     private static final String CALLED = "person";
 
     private final AuditSentences sentences;
-    private final InitiativeHistory told;
+    private final InitiativeHistory initiativeHistory;
     private final History history;
     private final EntryLabels labels;
     private final AuditValueFormatter values;
@@ -78,7 +78,7 @@ public class DifferenceFormatter {
 
     DifferenceFormatter(
             AuditSentences sentences,
-            InitiativeHistory told,
+            InitiativeHistory initiativeHistory,
             History history,
             EntryLabels labels,
             AuditValueFormatter values,
@@ -90,7 +90,7 @@ public class DifferenceFormatter {
             Models models) {
         this.models = models;
         this.sentences = sentences;
-        this.told = told;
+        this.initiativeHistory = initiativeHistory;
         this.history = history;
         this.labels = labels;
         this.values = values;
@@ -107,9 +107,9 @@ public class DifferenceFormatter {
                 .flatMap(AuditNames::ids)
                 .collect(Collectors.toSet());
         Map<UUID, String> known = names.of(ids);
-        Map<EntryRef, DescribedEntry> said = describedEntries(differences);
-        Set<EntryRef> spoiled = alteredEntries(said.keySet());
-        Set<List<Object>> telling = differences.stream()
+        Map<EntryRef, DescribedEntry> described = describedEntries(differences);
+        Set<EntryRef> spoiled = alteredEntries(described.keySet());
+        Set<List<Object>> recordsWithContent = differences.stream()
                 .filter(it -> !empty(it))
                 .map(DifferenceFormatter::recordKey)
                 .collect(Collectors.toSet());
@@ -121,7 +121,7 @@ public class DifferenceFormatter {
         Map<List<@Nullable Object>, List<Difference>> alike =
                 differences.stream().collect(Collectors.groupingBy(DifferenceFormatter::change));
         return differences.stream()
-                .filter(it -> !empty(it) || !telling.contains(recordKey(it)))
+                .filter(it -> !empty(it) || !recordsWithContent.contains(recordKey(it)))
                 .filter(it -> isContent(it) || !gone.contains(recordKey(it)))
                 .filter(it -> !isRedundant(it, alike.getOrDefault(change(it), List.of())))
                 .map(it -> {
@@ -132,8 +132,8 @@ public class DifferenceFormatter {
                             format(it.kind(), it.field(), parts.trail(), known),
                             format(it.kind(), it.field(), parts.table(), known),
                             spoiled.contains(place(it)),
-                            spoiled.contains(place(it)) ? null : sentence(it, said),
-                            path(said.get(place(it))),
+                            spoiled.contains(place(it)) ? null : sentence(it, described),
+                            path(described.get(place(it))),
                             it.path(),
                             it);
                 })
@@ -195,9 +195,9 @@ public class DifferenceFormatter {
         return describedEntry == null ? null : describedEntry.path();
     }
 
-    /** @param said the result of {@link #describedEntries} */
-    public static @Nullable String sentence(Difference it, Map<EntryRef, DescribedEntry> said) {
-        DescribedEntry describedEntry = said.get(place(it));
+    /** @param described the result of {@link #describedEntries} */
+    public static @Nullable String sentence(Difference it, Map<EntryRef, DescribedEntry> described) {
+        DescribedEntry describedEntry = described.get(place(it));
         return describedEntry == null || it.kind().equals(CALLED) ? null : describedEntry.sentence();
     }
 
@@ -218,7 +218,7 @@ public class DifferenceFormatter {
                 .toList();
         return places.isEmpty()
                 ? Map.of()
-                : told.describe(List.copyOf(history.at(places).values())).stream()
+                : initiativeHistory.describe(List.copyOf(history.at(places).values())).stream()
                         .collect(Collectors.toMap(
                                 it -> new EntryRef(
                                         it.entry().stream(), it.entry().seq()),
@@ -257,8 +257,8 @@ public class DifferenceFormatter {
 
     /** Formats one part of a value. A part keyed by a file's id gets no label. */
     private String named(String kind, String part, @Nullable Object value, Map<UUID, String> known) {
-        String words = format(kind, part, value, known);
-        return Ids.find(part).isPresent() ? words : part(part) + ": " + (words.isEmpty() ? "–" : words);
+        String formatted = format(kind, part, value, known);
+        return Ids.find(part).isPresent() ? formatted : part(part) + ": " + (formatted.isEmpty() ? "–" : formatted);
     }
 
     private String part(String key) {

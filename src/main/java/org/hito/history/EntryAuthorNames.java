@@ -54,13 +54,13 @@ class EntryAuthorNames {
     }
 
     private @Nullable Name who(HistoryEntry entry, Map<UUID, Name> names, List<DirectorChange> standIns) {
-        UUID actor = entry.actor();
-        Name name = actor == null ? null : names.get(actor);
-        return actor == null || name == null
+        UUID actingUser = entry.actor();
+        Name name = actingUser == null ? null : names.get(actingUser);
+        return actingUser == null || name == null
                 ? name
                 : new AuditStream(entry.stream())
                         .initiative()
-                        .flatMap(it -> DirectorChanges.actedFor(standIns, it, actor, entry.at()))
+                        .flatMap(it -> DirectorChanges.actedFor(standIns, it, actingUser, entry.at()))
                         .map(names::get)
                         .map(it -> new Name(name.username(), message(name.displayName(), it.displayName())))
                         .orElse(name);

@@ -33,7 +33,7 @@ public class FormLabels {
 
     private final FormTextSource texts;
     private final DeployedForms deployed;
-    private final Map<Locale, Labels> words = new ConcurrentHashMap<>();
+    private final Map<Locale, Labels> labelsByLocale = new ConcurrentHashMap<>();
 
     FormLabels(FormTextSource texts, DeployedForms deployed) {
         this.texts = texts;
@@ -71,7 +71,7 @@ public class FormLabels {
     }
 
     private Labels labels() {
-        return words.computeIfAbsent(LocaleContextHolder.getLocale(), this::read);
+        return labelsByLocale.computeIfAbsent(LocaleContextHolder.getLocale(), this::read);
     }
 
     private Labels read(Locale locale) {

@@ -223,7 +223,7 @@ public class InitiativeHistory {
 
     private List<DescribedEntry> describe(
             List<HistoryEntry> entries, Map<UUID, String> about, Predicate<HistoryEntry> open) {
-        Function<HistoryEntry, PeopleNames.@Nullable Name> actors = entryAuthorNames.in(entries);
+        Function<HistoryEntry, PeopleNames.@Nullable Name> authors = entryAuthorNames.in(entries);
         Map<HistoryEntry, HistoryEntry> held = holders.in(entries);
         Map<UUID, String> named =
                 names.in(Stream.concat(entries.stream(), held.values().stream()).toList());
@@ -232,7 +232,7 @@ public class InitiativeHistory {
                 .toList());
         return entries.stream()
                 .map(it -> {
-                    PeopleNames.Name who = actors.apply(it);
+                    PeopleNames.Name who = authors.apply(it);
                     UUID project = project(it);
                     String thing = project == null ? subjects.get(task(it)) : about.get(project);
                     return new DescribedEntry(

@@ -31,12 +31,12 @@ class ModelElementLabels {
 
     /** @param reference form, model or table of the entry, with its version */
     Map<String, @Nullable Object> in(Map<String, @Nullable Object> data, @Nullable String reference) {
-        Map<String, @Nullable Object> said = new HashMap<>(data);
+        Map<String, @Nullable Object> labelled = new HashMap<>(data);
         if (data.get("element") instanceof String element) {
             String step = step(data.get("process"), element);
-            said.put("element", step);
+            labelled.put("element", step);
             if (step != null && data.get("definition") instanceof String id && !ShippedModels.hasForm(id)) {
-                said.put("definition", step);
+                labelled.put("definition", step);
             }
         }
         Matcher table = VERSION.matcher(String.valueOf(reference));
@@ -44,9 +44,9 @@ class ModelElementLabels {
             List<String> rows = decisions.rules(table.group(1), Integer.parseInt(table.group(2))).stream()
                     .map(Decisions.Rule::id)
                     .toList();
-            said.put("rules", rules.stream().map(it -> row(rows, it)).toList());
+            labelled.put("rules", rules.stream().map(it -> row(rows, it)).toList());
         }
-        return said;
+        return labelled;
     }
 
     /**

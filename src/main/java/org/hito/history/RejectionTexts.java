@@ -39,12 +39,12 @@ class RejectionTexts {
     private String reason(Map<String, @Nullable Object> refused) {
         Object detail = refused.get("detail");
         Object type = refused.get("problem");
-        String said = refused.get("figures") instanceof List<?> figures
+        String message = refused.get("figures") instanceof List<?> figures
                 ? filled("" + detail, figures.toArray())
                 : text("" + detail);
         // a title is clearer than a sentence with gaps, except for errors about the input
-        boolean gaps = said.contains(OPEN) && !("" + detail).startsWith("form.error.") && !"bad-input".equals(type);
-        return Stream.of(gaps ? "" : said, text("problem.title." + type), said)
+        boolean gaps = message.contains(OPEN) && !("" + detail).startsWith("form.error.") && !"bad-input".equals(type);
+        return Stream.of(gaps ? "" : message, text("problem.title." + type), message)
                 .filter(it -> !it.isEmpty())
                 .findFirst()
                 .or(() -> Stream.of("problem." + detail, "problem." + type, "problem.title.403")

@@ -29,11 +29,11 @@ class AuditApi {
     /** @param hash the hash of the last entry */
     record StreamJson(String stream, String name, long entries, String hash, @Nullable OffsetDateTime lastAt) {}
 
-    private final AuditLogBrowser desk;
+    private final AuditLogBrowser browser;
     private final CommunityCalendar calendar;
 
-    AuditApi(AuditLogBrowser desk, CommunityCalendar calendar) {
-        this.desk = desk;
+    AuditApi(AuditLogBrowser browser, CommunityCalendar calendar) {
+        this.browser = browser;
         this.calendar = calendar;
     }
 
@@ -50,7 +50,7 @@ class AuditApi {
             @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate until,
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {
-        return desk.entries(
+        return browser.entries(
                         new AuditLogBrowser.Filter(
                                 new AuditStream(stream),
                                 kind,
@@ -67,7 +67,7 @@ class AuditApi {
     PageOf<StreamJson> streams(
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {
-        return desk.streams(after, PageLimit.of(limit))
+        return browser.streams(after, PageLimit.of(limit))
                 .map(it -> new StreamJson(
                         it.head().stream(),
                         it.name(),
@@ -81,7 +81,7 @@ class AuditApi {
     @GetMapping("/streams/{stream}/entries/{seq}")
     @Operation(summary = "Read an entry of an audit stream")
     AuditEntryJson entry(@PathVariable String stream, @PathVariable String seq) {
-        return AuditEntryJson.of(desk.entry(new AuditStream(stream), seq), calendar);
+        return AuditEntryJson.of(browser.entry(new AuditStream(stream), seq), calendar);
     }
 
     private @Nullable Instant begin(@Nullable LocalDate day) {

@@ -18,13 +18,13 @@ class AuditEntryPages {
 
     private final AuditEntryFormatter reading;
     private final TaskModelVersion inForce;
-    private final AuditValueFormatter words;
+    private final AuditValueFormatter valueFormatter;
     private final History history;
 
-    AuditEntryPages(AuditEntryFormatter reading, TaskModelVersion inForce, AuditValueFormatter words, History history) {
+    AuditEntryPages(AuditEntryFormatter reading, TaskModelVersion inForce, AuditValueFormatter valueFormatter, History history) {
         this.reading = reading;
         this.inForce = inForce;
-        this.words = words;
+        this.valueFormatter = valueFormatter;
         this.history = history;
     }
 
@@ -44,9 +44,9 @@ class AuditEntryPages {
         model.addAttribute("audited", audited);
         String inForceThen = inForce.of(describedEntry.entry());
         model.addAttribute("modelInForce", inForceThen);
-        model.addAttribute("modelName", inForceThen == null ? null : words.ofReference(inForceThen));
+        model.addAttribute("modelName", inForceThen == null ? null : valueFormatter.ofReference(inForceThen));
         String reference = describedEntry.entry().reference();
-        model.addAttribute("referenceName", reference == null ? null : words.ofReference(reference));
+        model.addAttribute("referenceName", reference == null ? null : valueFormatter.ofReference(reference));
         model.addAttribute(
                 "line",
                 HistoryLine.of(

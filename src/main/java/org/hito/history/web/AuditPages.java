@@ -36,7 +36,7 @@ public class AuditPages {
     private static final String INITIATIVE = "initiative:";
     private static final String BODY = "body:";
 
-    private final AuditLogBrowser desk;
+    private final AuditLogBrowser browser;
     private final AuditNames names;
     private final AuditEntryPages pages;
     private final Checkpoints checkpoints;
@@ -44,7 +44,7 @@ public class AuditPages {
     private final MessageSource messages;
 
     AuditPages(
-            AuditLogBrowser desk,
+            AuditLogBrowser browser,
             AuditNames names,
             AuditEntryPages pages,
             Checkpoints checkpoints,
@@ -55,12 +55,12 @@ public class AuditPages {
         this.checkpoints = checkpoints;
         this.names = names;
         this.pages = pages;
-        this.desk = desk;
+        this.browser = browser;
     }
 
     @GetMapping
     String streams(@RequestParam(required = false) @Nullable String after, Model model) {
-        model.addAttribute("streams", desk.streams(after, PageLimit.DEFAULT).map(this::line));
+        model.addAttribute("streams", browser.streams(after, PageLimit.DEFAULT).map(this::line));
         return "history/audit";
     }
 
@@ -96,7 +96,7 @@ public class AuditPages {
             @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate from,
             @RequestParam(required = false) @Nullable String after,
             Model model) {
-        Body body = desk.body(Ids.of(id, "problem.body-not-found"));
+        Body body = browser.body(Ids.of(id, "problem.body-not-found"));
         model.addAttribute("body", body);
         return entries(AuditStream.body(body.id()), kind, person, from, after, model);
     }
@@ -108,7 +108,7 @@ public class AuditPages {
             @Nullable LocalDate from,
             @Nullable String after,
             Model model) {
-        var page = desk.entries(
+        var page = browser.entries(
                 new AuditLogBrowser.Filter(stream, kind, person, from == null ? null : calendar.startOf(from), null),
                 after,
                 PageLimit.DEFAULT);
@@ -116,7 +116,7 @@ public class AuditPages {
         model.addAttribute("alarms", checkpoints.alarms(stream));
         model.addAttribute("kind", kind);
         model.addAttribute("username", person);
-        model.addAttribute("kinds", desk.kinds(stream));
+        model.addAttribute("kinds", browser.kinds(stream));
         model.addAttribute("next", page.next());
         model.addAttribute(
                 "lines",
@@ -129,7 +129,7 @@ public class AuditPages {
     String entry(@PathVariable String stream, @PathVariable String seq, Model model) {
         model.addAttribute("stream", names.ofStream(stream));
         model.addAttribute("alarms", checkpoints.alarms(new AuditStream(stream)));
-        return pages.show(desk.entry(new AuditStream(stream), seq), "/audit/streams/" + stream, true, model);
+        return pages.show(browser.entry(new AuditStream(stream), seq), "/audit/streams/" + stream, true, model);
     }
 
     private static @Nullable String path(String stream) {

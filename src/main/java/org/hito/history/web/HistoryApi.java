@@ -24,12 +24,12 @@ import org.springframework.web.bind.annotation.RestController;
 class HistoryApi {
 
     private final InitiativeHistory history;
-    private final AuditLogBrowser desk;
+    private final AuditLogBrowser browser;
     private final CommunityCalendar calendar;
 
-    HistoryApi(InitiativeHistory history, AuditLogBrowser desk, CommunityCalendar calendar) {
+    HistoryApi(InitiativeHistory history, AuditLogBrowser browser, CommunityCalendar calendar) {
         this.history = history;
-        this.desk = desk;
+        this.browser = browser;
         this.calendar = calendar;
     }
 
@@ -49,7 +49,7 @@ class HistoryApi {
         return history.page(
                         Ids.ofInitiative(id),
                         new Filter(
-                                desk.findPeople(person),
+                                browser.findPeople(person),
                                 only,
                                 phase,
                                 since == null ? null : calendar.startOf(since),

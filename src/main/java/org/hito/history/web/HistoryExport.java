@@ -73,7 +73,7 @@ class HistoryExport {
     }
 
     private void lines(List<DescribedEntry> page, PrintWriter out) {
-        List<List<@Nullable Object>> told =
+        List<List<@Nullable Object>> factCells =
                 facts.of(page.stream().map(DescribedEntry::entry).toList());
         for (int n = 0; n < page.size(); n++) {
             AuditEntryJson entry = AuditEntryJson.of(page.get(n), calendar);
@@ -87,7 +87,7 @@ class HistoryExport {
             cells.add(String.join(" ", entry.evidence().values()));
             cells.add(json.writeValueAsString(entry.data()));
             cells.add(entry.hash());
-            cells.addAll(told.get(n));
+            cells.addAll(factCells.get(n));
             out.write(Csv.downloadLine(cells.toArray()));
         }
     }
@@ -100,25 +100,25 @@ class HistoryExport {
     }
 
     private InitiativeFrame begin(
-            String id, InitiativeHistoryQuery asked, String format, String type, HttpServletResponse response) {
+            String id, InitiativeHistoryQuery query, String format, String type, HttpServletResponse response) {
         InitiativeFrame frame = frames.of(Ids.ofInitiative(id));
-        reading.exported(frame.path() + "/history" + asked.query(), format);
+        reading.exported(frame.path() + "/history" + query.query(), format);
         response.setContentType(type);
         response.setCharacterEncoding(StandardCharsets.UTF_8);
         response.setHeader("Content-Disposition", "attachment; filename=\"" + frame.reference() + "." + format + "\"");
         return frame;
     }
 
-    private void each(InitiativeFrame frame, InitiativeHistoryQuery asked, Consumer<List<DescribedEntry>> write) {
+    private void each(InitiativeFrame frame, InitiativeHistoryQuery query, Consumer<List<DescribedEntry>> write) {
         String next = null;
         do {
-            PageOf<DescribedEntry> page = page(frame, asked, next);
+            PageOf<DescribedEntry> page = page(frame, query, next);
             write.accept(page.items());
             next = page.next();
         } while (next != null);
     }
 
-    private PageOf<DescribedEntry> page(InitiativeFrame frame, InitiativeHistoryQuery asked, @Nullable String next) {
-        return history.page(frame.id(), asked.filter(calendar, false), next, PageLimit.MAX);
+    private PageOf<DescribedEntry> page(InitiativeFrame frame, InitiativeHistoryQuery query, @Nullable String next) {
+        return history.page(frame.id(), query.filter(calendar, false), next, PageLimit.MAX);
     }
 }

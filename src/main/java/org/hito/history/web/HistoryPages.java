@@ -66,7 +66,7 @@ class HistoryPages {
         model.addAttribute("since", asked.since());
         model.addAttribute("query", asked.query());
         model.addAttribute("kinds", history.kinds(frame.id()));
-        model.addAttribute("people", Choice.of(history.people(frame.id())));
+        model.addAttribute("people", FilterOption.of(history.people(frame.id())));
         model.addAttribute("phases", Phase.values());
         model.addAttribute("next", page.next());
         model.addAttribute("lines", folded.lines(page.items(), it -> frame.path() + "/history/" + it.seq()));

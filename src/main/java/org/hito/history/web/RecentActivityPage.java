@@ -62,7 +62,7 @@ class RecentActivityPage {
                         || to != null
                         || called != null && !called.isBlank());
         model.addAttribute("initiatives", among);
-        model.addAttribute("people", Choice.of(lately.people(among)));
+        model.addAttribute("people", FilterOption.of(lately.people(among)));
         model.addAttribute("lines", page.items().stream().map(ActivityLine::of).toList());
         model.addAttribute("next", page.next());
         ListExport.offer(model, "history", next -> lately.page(filter, next).map(ActivityLine::of))

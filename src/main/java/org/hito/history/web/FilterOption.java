@@ -7,13 +7,13 @@ import java.util.UUID;
 import org.hito.audit.PeopleNames;
 
 /** An option in a filter's drop-down list. */
-record Choice(UUID id, String name) {
+record FilterOption(UUID id, String name) {
 
     /** Returns people as options, sorted by name. */
-    static List<Choice> of(Map<UUID, PeopleNames.Name> people) {
+    static List<FilterOption> of(Map<UUID, PeopleNames.Name> people) {
         return people.entrySet().stream()
-                .map(it -> new Choice(it.getKey(), it.getValue().displayName()))
-                .sorted(Comparator.comparing(Choice::name))
+                .map(it -> new FilterOption(it.getKey(), it.getValue().displayName()))
+                .sorted(Comparator.comparing(FilterOption::name))
                 .toList();
     }
 }

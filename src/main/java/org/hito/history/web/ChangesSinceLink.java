@@ -30,7 +30,7 @@ import org.springframework.stereotype.Component;
  * audit log, and other users the history of the record's initiative.
  */
 @Component
-public class ChangesSince {
+public class ChangesSinceLink {
 
     private static final String INITIATIVES = "initiatives";
     private static final Pattern PATH =
@@ -44,7 +44,7 @@ public class ChangesSince {
     private final People people;
     private final CommunityCalendar calendar;
 
-    ChangesSince(
+    ChangesSinceLink(
             RecordTypes types,
             RecordLookup records,
             Initiatives initiatives,
