@@ -21,9 +21,9 @@ public interface AccountMail {
      *
      * @param to a person with an email address
      * @param language the person's language from now on, or null to keep their choice
-     * @param words the prefix of its i18n keys: {@code <words>.subject}, {@code <words>.lead}, {@code <words>.action}
+     * @param messageKey the prefix of its i18n keys: {@code <words>.subject}, {@code <words>.lead}, {@code <words>.action}
      * @param facts the values of the texts' placeholders
      * @param path the page that the mail links to
      */
-    void write(UUID to, @Nullable Locale language, String words, Map<String, String> facts, String path);
+    void write(UUID to, @Nullable Locale language, String messageKey, Map<String, String> facts, String path);
 }

@@ -65,10 +65,10 @@ public class DemoPeople implements ApplicationRunner {
             throw new StartupRefused(
                     "This database has real people, so the demonstration is not added to it: start without the profile 'demo', or name an empty database.");
         }
-        List<String> there =
+        List<String> existing =
                 jdbc.sql("SELECT username FROM person").query(String.class).list();
         List<DemoPerson> missing =
-                EVERYBODY.stream().filter(it -> !there.contains(it.username)).toList();
+                EVERYBODY.stream().filter(it -> !existing.contains(it.username)).toList();
         if (!missing.isEmpty()) {
             clock.moveTo(clock.instant().minus(BEFORE_THE_STORY));
             try {

@@ -178,16 +178,16 @@ public class PeopleDirectory {
      * matches if no whole words match. It reveals nothing else about them, so it needs no permission.
      */
     public Set<UUID> findByTypedName(String typed) {
-        String[] words = Arrays.stream(NO_WORD.split(SearchPatterns.plain(typed)))
+        String[] terms = Arrays.stream(NO_WORD.split(SearchPatterns.plain(typed)))
                 .filter(it -> !it.isEmpty())
                 .toArray(String[]::new);
-        if (words.length == 0) {
+        if (terms.length == 0) {
             return Set.of();
         }
         Map<UUID, Boolean> found = new HashMap<>();
         jdbc.sql(CALLED)
-                .param("parts", Arrays.stream(words).map(it -> "%" + it + "%").toArray(String[]::new))
-                .param("names", Arrays.stream(words).map(it -> "% " + it + " %").toArray(String[]::new))
+                .param("parts", Arrays.stream(terms).map(it -> "%" + it + "%").toArray(String[]::new))
+                .param("names", Arrays.stream(terms).map(it -> "% " + it + " %").toArray(String[]::new))
                 .query(row -> {
                     found.put(row.getObject("id", UUID.class), row.getBoolean("exactly"));
                 });

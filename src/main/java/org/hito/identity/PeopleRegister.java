@@ -94,15 +94,15 @@ public class PeopleRegister {
      * account.
      */
     @Transactional
-    public UUID add(NewPerson asked) {
-        String username = asked.username.strip().toLowerCase(Locale.ROOT);
-        String email = blankToNull(asked.email);
+    public UUID add(NewPerson input) {
+        String username = input.username.strip().toLowerCase(Locale.ROOT);
+        String email = blankToNull(input.email);
         PersonRules.Check check = rules.check()
                 .username(username)
-                .displayName(asked.displayName)
+                .displayName(input.displayName)
                 .email(email)
-                .roles(asked.roles);
-        UUID firm = firms.resolve(asked.firm, asked.roles, false, check);
+                .roles(input.roles);
+        UUID firm = firms.resolve(input.firm, input.roles, false, check);
         if (people.findByUsername(username).isPresent()) {
             check.refuse("username", "option");
         }
@@ -110,7 +110,7 @@ public class PeopleRegister {
         Person person = new Person(
                 UUID.randomUUID(),
                 username,
-                asked.displayName.strip(),
+                input.displayName.strip(),
                 email,
                 null,
                 true,
@@ -118,42 +118,42 @@ public class PeopleRegister {
                 clock.instant(),
                 null);
         person.organisation = firm;
-        asked.roles.forEach(person::give);
+        input.roles.forEach(person::give);
         people.save(person);
         auditLog.record(added("identity.person-added", person));
-        asked.roles.forEach(role -> auditLog.record(given(person, role)));
+        input.roles.forEach(role -> auditLog.record(given(person, role)));
         events.publishEvent(new PersonAdded(person.id));
         return person.id;
     }
 
     @Transactional
-    public void change(UUID id, Change asked) {
+    public void change(UUID id, Change input) {
         Person person = people.findById(id)
                 .orElseThrow(() -> new NotFound("problem.person-not-found"))
                 .requireEditable();
-        change(person, asked);
+        change(person, input);
     }
 
-    void change(Person person, Change asked) {
+    void change(Person person, Change input) {
         UUID id = person.id;
         String addressBefore = person.email;
         PersonRules.Check check = rules.check();
-        changeData(person, asked, check);
+        changeData(person, input, check);
         Set<Role> before = person.roles();
         boolean wasEnabled = person.enabled;
         UUID firmBefore = person.organisation;
-        if (asked.roles != null) {
-            check.roles(asked.roles);
-            replace(person, before, asked.roles);
-            if (gainsRoleThatExcludesSeats(before, asked.roles) && isSeated(id)) {
+        if (input.roles != null) {
+            check.roles(input.roles);
+            replace(person, before, input.roles);
+            if (gainsRoleThatExcludesSeats(before, input.roles) && isSeated(id)) {
                 check.refuse("roles", "hidden");
             }
         }
-        if (asked.enabled != null) {
-            person.enabled = asked.enabled;
+        if (input.enabled != null) {
+            person.enabled = input.enabled;
         }
-        if (asked.firm != null) {
-            person.organisation = firms.resolve(asked.firm, person.roles(), isSeated(id), check);
+        if (input.firm != null) {
+            person.organisation = firms.resolve(input.firm, person.roles(), isSeated(id), check);
         } else if (person.organisation != null && !before.containsAll(person.roles())) {
             check.refuse("firm", "hidden");
         }
@@ -185,16 +185,16 @@ public class PeopleRegister {
         return seats.stream().anyMatch(it -> !it.seatsOf(person).isEmpty());
     }
 
-    private void changeData(Person person, Change asked, PersonRules.Check check) {
+    private void changeData(Person person, Change input, PersonRules.Check check) {
         AuditEntry entry = entry("identity.person-changed", person);
         AuditEntry changed = entry;
-        if (asked.displayName != null && !asked.displayName.strip().equals(person.displayName)) {
-            check.displayName(asked.displayName);
-            changed = changed(changed, "displayName", person, person.displayName, asked.displayName.strip());
-            person.displayName = asked.displayName.strip();
+        if (input.displayName != null && !input.displayName.strip().equals(person.displayName)) {
+            check.displayName(input.displayName);
+            changed = changed(changed, "displayName", person, person.displayName, input.displayName.strip());
+            person.displayName = input.displayName.strip();
         }
-        if (asked.email != null && !Objects.equals(blankToNull(asked.email), person.email)) {
-            String email = blankToNull(asked.email);
+        if (input.email != null && !Objects.equals(blankToNull(input.email), person.email)) {
+            String email = blankToNull(input.email);
             check.email(email);
             changed = changed(changed, "email", person, person.email, email);
             person.email = email;

@@ -357,8 +357,8 @@ class PersonRecords implements RecordDeclaration, EarlierFacts {
                 .param(early));
     }
 
-    private static List<Row> rows(JdbcClient.StatementSpec asked) {
-        return asked.query((row, n) -> {
+    private static List<Row> rows(JdbcClient.StatementSpec statement) {
+        return statement.query((row, n) -> {
                     Map<String, @Nullable Object> held = new HashMap<>();
                     held.put(ROLE, row.getString("held"));
                     return new Row(

@@ -18,7 +18,7 @@ public interface ServiceInitiatives {
     Map<UUID, List<ServiceInitiative>> of(Collection<UUID> accounts);
 
     /** The first initiatives whose name or reference contains these words. */
-    List<ServiceInitiative> search(String words, int limit);
+    List<ServiceInitiative> search(String searchText, int limit);
 
     boolean allExist(Set<UUID> initiatives);
 

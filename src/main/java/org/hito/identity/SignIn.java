@@ -59,12 +59,12 @@ public class SignIn {
         Optional<Credentials> known = credentials(typed);
         // Attempts by username and by mail address share one counter.
         String username = known.map(Credentials::username).orElse(typed);
-        Optional<SignInThrottle.Rejection> refusal = throttle.tryOnce(username, address);
-        if (refusal.isPresent()) {
-            if (refusal.get().first()) {
+        Optional<SignInThrottle.Rejection> rejection = throttle.tryOnce(username, address);
+        if (rejection.isPresent()) {
+            if (rejection.get().first()) {
                 auditLog.throttled(known.map(Credentials::person).orElse(null), address);
             }
-            throw refusal.get().problem();
+            throw rejection.get().problem();
         }
         String hash = known.map(Credentials::hash).orElse(NOBODYS_HASH);
         boolean right = passwords.matches(tooLong(password) ? "" : password, hash);

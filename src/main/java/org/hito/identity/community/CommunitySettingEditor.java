@@ -99,8 +99,8 @@ public class CommunitySettingEditor {
                     if (setting.needsReasons() && (grounds.isBlank() || grounds.length() > MAX_GROUNDS)) {
                         refused.put(name, new BadInput("problem.setting-grounds", MAX_GROUNDS));
                     }
-                } catch (BadInput refusal) {
-                    refused.put(name, refusal);
+                } catch (BadInput error) {
+                    refused.put(name, error);
                 }
             }
         });

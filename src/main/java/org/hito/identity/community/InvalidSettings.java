@@ -6,15 +6,15 @@ import org.hito.platform.BadInput;
 /** Thrown if some of the settings submitted together are invalid. None of them is changed. */
 public class InvalidSettings extends BadInput {
 
-    private final transient Map<String, BadInput> refusals;
+    private final transient Map<String, BadInput> errors;
 
-    InvalidSettings(Map<String, BadInput> refusals) {
-        super("problem.settings-refused", refusals.size());
-        this.refusals = Map.copyOf(refusals);
+    InvalidSettings(Map<String, BadInput> errors) {
+        super("problem.settings-refused", errors.size());
+        this.errors = Map.copyOf(errors);
     }
 
     /** The errors, by setting name. */
     public Map<String, BadInput> errorsBySetting() {
-        return refusals;
+        return errors;
     }
 }

@@ -34,7 +34,7 @@ class ErasableTermSelector {
 
     private final RecordTypes types;
 
-    ErasableTermSelector(JdbcClient jdbc, Clock clock, List<Namesakes> namesakes, RecordTypes types) {
+    ErasableTermSelector(JdbcClient jdbc, Clock clock, List<NamesakeSource> namesakes, RecordTypes types) {
         this.jdbc = jdbc;
         this.clock = clock;
         this.others = namesakes.stream()

@@ -123,7 +123,7 @@ public class Erasure {
     }
 
     private final ObjectProvider<ErasablePeople> people;
-    private final ErasableTermSelector words;
+    private final ErasableTermSelector termSelector;
     private final PersonalDataFinder traces;
     private final EraseValues values;
     private final RetentionHolds holds;
@@ -137,7 +137,7 @@ public class Erasure {
 
     Erasure(
             ObjectProvider<ErasablePeople> people,
-            ErasableTermSelector words,
+            ErasableTermSelector termSelector,
             PersonalDataFinder traces,
             EraseValues values,
             RetentionHolds holds,
@@ -149,7 +149,7 @@ public class Erasure {
             ApplicationEventPublisher events,
             RecordTypes types) {
         this.people = people;
-        this.words = words;
+        this.termSelector = termSelector;
         this.traces = traces;
         this.values = values;
         this.holds = holds;
@@ -165,7 +165,7 @@ public class Erasure {
     @Transactional(readOnly = true)
     public ErasurePreview preview(String kind, UUID id) {
         PersonIdentifiers personIdentifiers = known(kind, id);
-        Verdict verdict = words.of(personIdentifiers);
+        Verdict verdict = termSelector.of(personIdentifiers);
         List<Occurrences> going = new ArrayList<>();
         List<Occurrences> staying = new ArrayList<>();
         traces.of(erased(personIdentifiers, verdict, ""))
@@ -184,7 +184,7 @@ public class Erasure {
     public void erase(String kind, UUID id, ErasureReason erasureReason) {
         PersonIdentifiers personIdentifiers = known(kind, id);
         requireNoHold(personIdentifiers);
-        Verdict verdict = words.of(personIdentifiers);
+        Verdict verdict = termSelector.of(personIdentifiers);
         String mark = ErasureTerms.MARK + calendar.today() + ": " + erasureReason.mark() + "]";
         ErasureTerms erased = erased(personIdentifiers, verdict, mark);
         AuditEntry entry = AuditEntry.of(AuditStream.SYSTEM, "keeping.data-erased")

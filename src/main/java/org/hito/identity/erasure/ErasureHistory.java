@@ -101,12 +101,12 @@ public class ErasureHistory {
 
     /** The erasures that are in the log file but not in the audit log. */
     public List<ErasureEntry> lost() {
-        List<ErasureEntry> standing = inAuditLog();
+        List<ErasureEntry> logged = inAuditLog();
         try {
             List<ErasureLog.Line> lost = new ArrayList<>();
             for (ErasureLog.Line line : log.read()) {
                 if (lost.stream().noneMatch(line::same)
-                        && standing.stream().noneMatch(it -> it.kind.equals(line.kind()) && it.id.equals(line.id()))) {
+                        && logged.stream().noneMatch(it -> it.kind.equals(line.kind()) && it.id.equals(line.id()))) {
                     lost.add(line);
                 }
             }

@@ -67,9 +67,9 @@ final class NameVariants {
     }
 
     /** Whether the words could refer to a person with that name, which contains them in the same order. */
-    static boolean fits(String words, String name) {
+    static boolean fits(String text, String name) {
         List<String> rest = Arrays.asList(NameNormaliser.of(name).split(" "));
-        for (String word : NameNormaliser.of(words).split(" ")) {
+        for (String word : NameNormaliser.of(text).split(" ")) {
             int at = rest.indexOf(word);
             if (at < 0) {
                 return false;

@@ -40,12 +40,12 @@ class PersonalDataFinder {
     }
 
     /** One result per place. */
-    List<Trace> of(ErasureTerms words) {
+    List<Trace> of(ErasureTerms terms) {
         Map<Place, Trace> found = new EnumMap<>(Place.class);
-        values.find(words, List.of()).forEach(it -> add(found, new Trace(place(it.event()), 1, it.at())));
-        if (!words.none()) {
+        values.find(terms, List.of()).forEach(it -> add(found, new Trace(place(it.event()), 1, it.at())));
+        if (!terms.none()) {
             jdbc.sql("SELECT * FROM keeping_look(?)")
-                    .param(words.postgresRegex())
+                    .param(terms.postgresRegex())
                     .query(row -> {
                         String table = row.getString("name");
                         RetentionClass retained = types.retainedTables().get(table);

@@ -48,26 +48,26 @@ public class InvitationRules {
     }
 
     /** The requested roles, plus the role that the chosen team place requires. */
-    Set<Role> rolesWith(PersonInvitations.NewInvitation asked) {
+    Set<Role> rolesWith(PersonInvitations.NewInvitation request) {
         return Stream.concat(
-                        asked.roles().stream(),
+                        request.roles().stream(),
                         vacantSeats().stream()
-                                .filter(it -> it.id().equals(asked.seat()))
+                                .filter(it -> it.id().equals(request.seat()))
                                 .flatMap(it -> Stream.ofNullable(it.needs())))
                 .collect(Collectors.toSet());
     }
 
-    PersonRules.Check check(PersonInvitations.NewInvitation asked) {
+    PersonRules.Check check(PersonInvitations.NewInvitation request) {
         PersonRules.Check check = rules.check()
-                .displayName(asked.displayName())
-                .email(asked.email().isBlank() ? null : asked.email().strip())
-                .roles(asked.roles());
-        if (!asked.email().isBlank()) {
-            holder(asked.email().strip()).stream().findFirst().ifPresent(it -> check.refuse("email", "option", it));
+                .displayName(request.displayName())
+                .email(request.email().isBlank() ? null : request.email().strip())
+                .roles(request.roles());
+        if (!request.email().isBlank()) {
+            holder(request.email().strip()).stream().findFirst().ifPresent(it -> check.refuse("email", "option", it));
         }
-        UUID seat = asked.seat();
+        UUID seat = request.seat();
         if (seat != null) {
-            if (asked.roles().stream().anyMatch(Set.of(Role.ADMINISTRATOR, Role.AUDITOR)::contains)) {
+            if (request.roles().stream().anyMatch(Set.of(Role.ADMINISTRATOR, Role.AUDITOR)::contains)) {
                 check.refuse("seat", "hidden");
             } else if (vacantSeats().stream().noneMatch(it -> it.id().equals(seat))) {
                 check.refuse("seat", "option");

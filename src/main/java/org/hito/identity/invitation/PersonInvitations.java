@@ -137,18 +137,18 @@ public class PersonInvitations {
                 .toList();
     }
 
-    public IssuedInvitation invite(NewInvitation asked) {
-        rules.check(asked).enforce();
-        UUID seat = asked.seat();
+    public IssuedInvitation invite(NewInvitation request) {
+        rules.check(request).enforce();
+        UUID seat = request.seat();
         UUID person = register.add(new PeopleRegister.NewPerson(
-                usernames.free(asked.displayName(), asked.email()),
-                asked.displayName(),
-                asked.email(),
-                rules.rolesWith(asked)));
+                usernames.free(request.displayName(), request.email()),
+                request.displayName(),
+                request.email(),
+                rules.rolesWith(request)));
         if (seat != null) {
             seats.forEach(it -> it.assign(seat, person));
         }
-        return send(person, asked.email().isBlank(), asked.language());
+        return send(person, request.email().isBlank(), request.language());
     }
 
     Invitation open(UUID person) {

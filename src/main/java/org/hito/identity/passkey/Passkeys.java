@@ -117,12 +117,12 @@ public class Passkeys implements SecondFactor, IdentityCheckSource {
     @Transactional
     public boolean add(
             PersonView person,
-            PublicKeyCredentialCreationOptions asked,
+            PublicKeyCredentialCreationOptions options,
             PublicKeyCredential<AuthenticatorAttestationResponse> answer,
             String label,
             PasskeyOrigin passkeyOrigin) {
         mustBeOffered();
-        boolean made = webAuthnCeremony.register(asked, answer, checked(label), passkeyOrigin);
+        boolean made = webAuthnCeremony.register(options, answer, checked(label), passkeyOrigin);
         if (made) {
             currentUser.as(ActingUser.person(person.id()), () -> {
                 auditLog.record(entry("identity.passkey-added", person));
@@ -137,10 +137,10 @@ public class Passkeys implements SecondFactor, IdentityCheckSource {
     @Transactional
     public boolean verify(
             PersonView person,
-            PublicKeyCredentialRequestOptions asked,
+            PublicKeyCredentialRequestOptions options,
             PublicKeyCredential<AuthenticatorAssertionResponse> answer,
             PasskeyOrigin passkeyOrigin) {
-        return webAuthnCeremony.verify(asked, answer, person.id(), passkeyOrigin);
+        return webAuthnCeremony.verify(options, answer, person.id(), passkeyOrigin);
     }
 
     @Transactional

@@ -57,26 +57,26 @@ public class WebAuthnCeremony {
 
     /** Registers the passkey. Returns false if the response is rejected. */
     boolean register(
-            PublicKeyCredentialCreationOptions asked,
+            PublicKeyCredentialCreationOptions issuedOptions,
             PublicKeyCredential<AuthenticatorAttestationResponse> answer,
             String label,
             PasskeyOrigin passkeyOrigin) {
         return Boolean.TRUE.equals(nullIfRejected(() -> {
             operationsFor(passkeyOrigin)
                     .registerCredential(new ImmutableRelyingPartyRegistrationRequest(
-                            asked, new RelyingPartyPublicKey(answer, label)));
+                            issuedOptions, new RelyingPartyPublicKey(answer, label)));
             return true;
         }));
     }
 
     /** Whether the response proves a passkey of that person. */
     boolean verify(
-            PublicKeyCredentialRequestOptions asked,
+            PublicKeyCredentialRequestOptions issuedOptions,
             PublicKeyCredential<AuthenticatorAssertionResponse> answer,
             UUID person,
             PasskeyOrigin passkeyOrigin) {
         PublicKeyCredentialUserEntity owner = nullIfRejected(
-                () -> operationsFor(passkeyOrigin).authenticate(new RelyingPartyAuthenticationRequest(asked, answer)));
+                () -> operationsFor(passkeyOrigin).authenticate(new RelyingPartyAuthenticationRequest(issuedOptions, answer)));
         return owner != null && PasskeyTable.person(owner.getId()).equals(person);
     }
 

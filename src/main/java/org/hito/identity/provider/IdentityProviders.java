@@ -86,13 +86,13 @@ public class IdentityProviders implements ExternalSignIns {
         return names.getOrDefault(id, id);
     }
 
-    AddressTrust trust(String id) {
-        return new AddressTrust(addressOf.getOrDefault(id, NO_ADDRESS).issuerUri);
+    MailClaimPolicy trust(String id) {
+        return new MailClaimPolicy(addressOf.getOrDefault(id, NO_ADDRESS).issuerUri);
     }
 
     boolean isEntra(String id) {
         Address address = addressOf.getOrDefault(id, NO_ADDRESS);
-        return AddressTrust.isEntra(address.issuerUri) || AddressTrust.isEntra(address.jwkSetUri);
+        return MailClaimPolicy.isEntra(address.issuerUri) || MailClaimPolicy.isEntra(address.jwkSetUri);
     }
 
     public void require(String id) {

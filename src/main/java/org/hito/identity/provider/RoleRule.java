@@ -21,7 +21,7 @@ record RoleRule(@Nullable Role role, String claim, String value) {
 
     private static final String ANY = "*";
 
-    boolean matches(VerifiedAccount account, AddressTrust trust) {
+    boolean matches(VerifiedAccount account, MailClaimPolicy trust) {
         if (claim.equals(MAIL_DOMAIN)) {
             return trust.belongsTo(account, value);
         }
@@ -48,11 +48,11 @@ record RoleRule(@Nullable Role role, String claim, String value) {
         return Optional.ofNullable(found);
     }
 
-    private boolean matchesValue(Object said) {
+    private boolean matchesValue(Object claimValue) {
         return value.equals(ANY)
-                || (said instanceof Collection<?> many
+                || (claimValue instanceof Collection<?> many
                         ? many.stream().anyMatch(it -> value.equals(String.valueOf(it)))
-                        : value.equals(String.valueOf(said)));
+                        : value.equals(String.valueOf(claimValue)));
     }
 
     @Override

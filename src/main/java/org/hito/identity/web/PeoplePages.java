@@ -187,8 +187,8 @@ class PeoplePages {
                 : new ModelAndView("identity/person", "detail", detail);
     }
 
-    private static ModelAndView saved(UUID id, String notice, RedirectAttributes redirect) {
-        redirect.addFlashAttribute("notice", notice);
+    private static ModelAndView saved(UUID id, String flashMessage, RedirectAttributes redirect) {
+        redirect.addFlashAttribute("notice", flashMessage);
         return new ModelAndView("redirect:/people/" + id);
     }
 }

@@ -98,16 +98,16 @@ class ServiceAccountPages {
 
     /** Offers the account's initiatives and the first others. Where there are more, the page has a search. */
     private ModelAndView form(
-            ModelAndView page, @Nullable ServiceAccount account, ServiceAccountInput entered, String words) {
+            ModelAndView page, @Nullable ServiceAccount account, ServiceAccountInput entered, String searchText) {
         people.require(Role.ADMINISTRATOR);
-        var found = initiatives.search(words, ServiceInitiatives.OFFERED);
+        var found = initiatives.search(searchText, ServiceInitiatives.OFFERED);
         var offered = Stream.concat(account == null ? Stream.empty() : account.initiatives().stream(), found.stream());
         return page.addObject("account", account)
                 .addObject("entered", entered)
                 .addObject("allRoles", ServiceAccount.ROLES)
                 .addObject("offered", offered.distinct().toList())
-                .addObject("searchable", found.size() == ServiceInitiatives.OFFERED || !words.isEmpty())
-                .addObject("q", words);
+                .addObject("searchable", found.size() == ServiceInitiatives.OFFERED || !searchText.isEmpty())
+                .addObject("q", searchText);
     }
 
     private ModelAndView saved(ServiceAccount account, RedirectAttributes redirect) {

@@ -18,15 +18,15 @@ class SignInEntryPoint implements AuthenticationEntryPoint {
     }
 
     @Override
-    public void commence(HttpServletRequest request, HttpServletResponse response, AuthenticationException refusal)
+    public void commence(HttpServletRequest request, HttpServletResponse response, AuthenticationException exception)
             throws IOException {
         boolean fragment = request.getHeader("HX-Request") != null;
         if (fragment) {
             // A redirect would put the sign-in page into the fragment; this header makes htmx leave the page.
             response.setHeader("HX-Redirect", request.getContextPath() + signIn(ReturnPath.referring(request)));
-            answers.send(refusal, request, response);
+            answers.send(exception, request, response);
         } else if (ProblemRenderer.prefersJson(request)) {
-            answers.send(refusal, request, response);
+            answers.send(exception, request, response);
         } else {
             boolean reading = HttpMethod.GET.matches(request.getMethod());
             response.sendRedirect(request.getContextPath()

@@ -1,11 +1,11 @@
 package org.hito.organisation.contact;
 
-import org.hito.identity.erasure.Namesakes;
+import org.hito.identity.erasure.NamesakeSource;
 import org.springframework.stereotype.Component;
 
 /** Protects the names of organisations and their contacts when a person with the same name is erased. */
 @Component
-class OrganisationNamesakes implements Namesakes {
+class OrganisationNamesakes implements NamesakeSource {
 
     @Override
     public String query() {

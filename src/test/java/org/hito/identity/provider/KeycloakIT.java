@@ -72,7 +72,7 @@ class KeycloakIT {
     SessionClient api;
 
     @Autowired
-    ProviderChecks checks;
+    ProviderReauthentication checks;
 
     @DynamicPropertySource
     static void start(DynamicPropertyRegistry settings) throws Exception {

@@ -79,9 +79,9 @@ class PasskeyForms {
         if (session == null) {
             return Optional.empty();
         }
-        Object asked = session.getAttribute(ASKED);
+        Object storedOptions = session.getAttribute(ASKED);
         session.removeAttribute(ASKED);
-        return kind.isInstance(asked) ? Optional.of(kind.cast(asked)) : Optional.empty();
+        return kind.isInstance(storedOptions) ? Optional.of(kind.cast(storedOptions)) : Optional.empty();
     }
 
     private static <T> T read(String credential, TypeReference<T> type) {

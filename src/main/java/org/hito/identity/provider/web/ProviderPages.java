@@ -15,7 +15,7 @@ import org.hito.identity.PersonView;
 import org.hito.identity.SignIn;
 import org.hito.identity.provider.ExternalSignIn;
 import org.hito.identity.provider.IdentityProviders;
-import org.hito.identity.provider.ProviderChecks;
+import org.hito.identity.provider.ProviderReauthentication;
 import org.hito.identity.provider.VerifiedAccount;
 import org.hito.identity.web.ReturnPath;
 import org.hito.identity.web.Sessions;
@@ -59,7 +59,7 @@ class ProviderPages {
     private final SignIn signIn;
     private final Sessions sessions;
     private final CurrentUser currentUser;
-    private final ProviderChecks providerChecks;
+    private final ProviderReauthentication providerReauthentication;
     private final IdentityChecks checks;
 
     ProviderPages(
@@ -71,7 +71,7 @@ class ProviderPages {
             SignIn signIn,
             Sessions sessions,
             CurrentUser currentUser,
-            ProviderChecks providerChecks,
+            ProviderReauthentication providerReauthentication,
             IdentityChecks checks) {
         this.exchange = exchange;
         this.joining = joining;
@@ -81,7 +81,7 @@ class ProviderPages {
         this.signIn = signIn;
         this.sessions = sessions;
         this.currentUser = currentUser;
-        this.providerChecks = providerChecks;
+        this.providerReauthentication = providerReauthentication;
         this.checks = checks;
     }
 
@@ -182,11 +182,11 @@ class ProviderPages {
     }
 
     private ModelAndView check(VerifiedAccount account, String to, RedirectAttributes redirect) {
-        providerChecks
+        providerReauthentication
                 .problem(currentUser.person(), account)
                 .ifPresentOrElse(
                         problem -> redirect.addFlashAttribute("identityProblem", problem),
-                        () -> checks.pass(to, providerChecks.check(account.provider())));
+                        () -> checks.pass(to, providerReauthentication.check(account.provider())));
         return new ModelAndView("redirect:" + to);
     }
 

@@ -23,7 +23,7 @@ import org.springframework.stereotype.Component;
 
 /** Declares legal holds, which stop the erasure of a person, and the erasures themselves. */
 @Component
-class HoldRecords implements RecordDeclaration {
+class RetentionHoldRecords implements RecordDeclaration {
 
     private static final String HOLD = "hold";
     private static final String GROUNDS = "grounds";
@@ -34,7 +34,7 @@ class HoldRecords implements RecordDeclaration {
 
     private final AuditedRows rows;
 
-    HoldRecords(AuditedRows rows) {
+    RetentionHoldRecords(AuditedRows rows) {
         this.rows = rows;
     }
 
@@ -56,7 +56,7 @@ class HoldRecords implements RecordDeclaration {
                                 Match.LAST,
                                 listed(
                                         "SELECT id AS hold, about AS person, grounds, set_by AS actor, set_at AS \"setAt\" FROM keeping_hold"),
-                                HoldRecords::auditedValue)
+                                RetentionHoldRecords::auditedValue)
                         .since(GROUNDS, "setAt"),
                 new Comparison(
                                 HOLD,
@@ -69,7 +69,7 @@ class HoldRecords implements RecordDeclaration {
                                         SELECT id AS hold, lifted_for AS grounds, lifted_by AS actor, lifted_at AS "settledAt" FROM keeping_hold
                                         WHERE lifted_at IS NOT NULL
                                         """),
-                                HoldRecords::auditedValue)
+                                RetentionHoldRecords::auditedValue)
                         .since(GROUNDS, "settledAt"));
     }
 

@@ -12,12 +12,12 @@ import org.springframework.transaction.annotation.Transactional;
 
 /** Lets people prove their identity again by a fresh sign-in at the provider of a linked account. */
 @Component
-public class ProviderChecks implements IdentityCheckSource {
+public class ProviderReauthentication implements IdentityCheckSource {
 
     private final LinkedAccountTable accounts;
     private final IdentityProviders identityProviders;
 
-    ProviderChecks(LinkedAccountTable accounts, IdentityProviders identityProviders) {
+    ProviderReauthentication(LinkedAccountTable accounts, IdentityProviders identityProviders) {
         this.accounts = accounts;
         this.identityProviders = identityProviders;
     }

@@ -15,7 +15,7 @@ import org.springframework.core.annotation.Order;
  * responsible for personal data.
  */
 @Configuration(proxyBeanMethods = false)
-class ControllerSettings {
+class DataControllerSettings {
 
     private static final int MAX_TEXT = 200;
     private static final int MAX_PHONE = 60;
@@ -81,13 +81,13 @@ class ControllerSettings {
     @Bean
     @Order(22)
     CommunitySetting controllerPhone(CommunityProfile profile) {
-        return new Detail(DataController.PHONE, profile, ControllerSettings::phone);
+        return new Detail(DataController.PHONE, profile, DataControllerSettings::phone);
     }
 
     @Bean
     @Order(23)
     CommunitySetting privacyPolicy(CommunityProfile profile) {
-        return new Detail(DataController.POLICY, profile, ControllerSettings::webAddress);
+        return new Detail(DataController.POLICY, profile, DataControllerSettings::webAddress);
     }
 
     private static String phone(String typed) {

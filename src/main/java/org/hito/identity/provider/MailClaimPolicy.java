@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param configuredIssuer the provider's {@code issuer-uri}, if it has one
  */
-record AddressTrust(@Nullable String configuredIssuer) {
+record MailClaimPolicy(@Nullable String configuredIssuer) {
 
     private static final String GOOGLE = "https://accounts.google.com";
 

@@ -5,11 +5,11 @@ import org.springframework.stereotype.Component;
 
 /** Tells the audit module whether the signed-in user is an auditor. */
 @Component
-class SignedInReader implements CurrentReader {
+class CurrentUserAuditorCheck implements CurrentReader {
 
     private final People people;
 
-    SignedInReader(People people) {
+    CurrentUserAuditorCheck(People people) {
         this.people = people;
     }
 
