@@ -52,8 +52,8 @@ public class ClosureOutcomes {
         if (initiatives.status(initiative) != InitiativeStatus.CLOSED) {
             return null;
         }
-        ClosureOutcome told = recordedOutcome(initiative, thing, false);
-        return told == null ? ClosureOutcome.ENDED : told;
+        ClosureOutcome recorded = recordedOutcome(initiative, thing, false);
+        return recorded == null ? ClosureOutcome.ENDED : recorded;
     }
 
     /** The recorded outcome, or null if none was needed, as for an item that had ended earlier. */

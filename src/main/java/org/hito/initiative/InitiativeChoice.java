@@ -42,10 +42,10 @@ public record InitiativeChoice(List<Option> options, boolean many, String called
         if (found.size() != 1) {
             return Optional.empty();
         }
-        String asked = Objects.requireNonNullElse(
+        String queryString = Objects.requireNonNullElse(
                 ServletUriComponentsBuilder.fromCurrentRequest().build().getQuery(), "");
         return Optional.of(UriComponentsBuilder.fromPath(path)
-                .query(asked)
+                .query(queryString)
                 .replaceQueryParam("called")
                 .replaceQueryParam("after")
                 .replaceQueryParam("initiative", found.get(0).id())

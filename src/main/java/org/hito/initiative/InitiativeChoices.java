@@ -41,19 +41,19 @@ public class InitiativeChoices {
         if (all.size() <= MOST) {
             return new InitiativeChoice(all, false, "", chosen);
         }
-        String words = called == null ? "" : called.strip();
-        String wanted = words.isEmpty() ? "false" : "i.search_text LIKE ALL (:words)";
+        String searchText = called == null ? "" : called.strip();
+        String wanted = searchText.isEmpty() ? "false" : "i.search_text LIKE ALL (:words)";
         return new InitiativeChoice(
-                words.isEmpty() && chosen == null
+                searchText.isEmpty() && chosen == null
                         ? List.of()
                         : read(
                                 condition + " AND (i.id = :chosen OR " + wanted + ")",
                                 query -> bind.apply(query)
                                         .param("chosen", chosen)
-                                        .param("words", SearchPatterns.all(words)),
+                                        .param("words", SearchPatterns.all(searchText)),
                                 MOST),
                 true,
-                words,
+                searchText,
                 chosen);
     }
 

@@ -24,7 +24,7 @@ public class InitiativeFrames {
     private final InitiativeEndDates initiativeEndDates;
     private final DossierRestrictions dossierRestrictions;
     private final PendingClosures pendingClosures;
-    private final SingletonSupplier<List<Destination>> pages;
+    private final SingletonSupplier<List<InitiativeNavigationTarget>> pages;
 
     InitiativeFrames(
             InitiativeAccess access,
@@ -33,7 +33,7 @@ public class InitiativeFrames {
             InitiativeEndDates initiativeEndDates,
             DossierRestrictions dossierRestrictions,
             PendingClosures pendingClosures,
-            ObjectProvider<Destination> pages) {
+            ObjectProvider<InitiativeNavigationTarget> pages) {
         this.access = access;
         this.people = people;
         this.dateFormatter = dateFormatter;

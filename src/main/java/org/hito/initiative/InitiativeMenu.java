@@ -20,20 +20,20 @@ public final class InitiativeMenu {
     /** @param label message key */
     public record Part(String url, String label, boolean startsOpen) {}
 
-    private record Location(SectionPage page, Destination open) {
+    private record Location(SectionPage page, InitiativeNavigationTarget open) {
 
-        boolean unfolds(Destination other) {
+        boolean unfolds(InitiativeNavigationTarget other) {
             return open.equals(page) && other instanceof PagePart part && part.startsOpen();
         }
     }
 
-    private final List<Destination> declared;
+    private final List<InitiativeNavigationTarget> declared;
     private final SectionPage.Reader reader;
-    private final Map<Destination, Boolean> visibility = new IdentityHashMap<>();
+    private final Map<InitiativeNavigationTarget, Boolean> visibility = new IdentityHashMap<>();
 
-    InitiativeMenu(List<Destination> declared, SectionPage.Reader reader) {
+    InitiativeMenu(List<InitiativeNavigationTarget> declared, SectionPage.Reader reader) {
         this.declared = declared.stream()
-                .sorted(Comparator.comparingInt(Destination::order))
+                .sorted(Comparator.comparingInt(InitiativeNavigationTarget::order))
                 .toList();
         this.reader = reader;
     }
@@ -75,7 +75,7 @@ public final class InitiativeMenu {
     }
 
     /** If the main content is hidden from the reader, the first visible part represents the page. */
-    private Optional<Destination> entry(SectionPage page) {
+    private Optional<InitiativeNavigationTarget> entry(SectionPage page) {
         return contents(page).filter(this::isVisible).findFirst();
     }
 
@@ -83,7 +83,7 @@ public final class InitiativeMenu {
         return declared(SectionPage.class).filter(page -> page.section() == section);
     }
 
-    private Stream<Destination> contents(SectionPage page) {
+    private Stream<InitiativeNavigationTarget> contents(SectionPage page) {
         return Stream.concat(Stream.of(page), declared(PagePart.class).filter(part -> hosts(page, part)));
     }
 
@@ -110,25 +110,25 @@ public final class InitiativeMenu {
         return declared.stream().filter(type::isInstance).map(type::cast);
     }
 
-    private boolean isVisible(Destination destination) {
-        return visibility.computeIfAbsent(destination, it -> it.condition().test(reader));
+    private boolean isVisible(InitiativeNavigationTarget initiativeNavigationTarget) {
+        return visibility.computeIfAbsent(initiativeNavigationTarget, it -> it.condition().test(reader));
     }
 
-    private Stream<String> paths(Destination destination) {
+    private Stream<String> paths(InitiativeNavigationTarget initiativeNavigationTarget) {
         return Stream.concat(
-                Stream.of(URI.create(url(destination)).getPath()),
-                destination.included().stream().map(this::below));
+                Stream.of(URI.create(url(initiativeNavigationTarget)).getPath()),
+                initiativeNavigationTarget.included().stream().map(this::below));
     }
 
-    private Link link(Destination destination, boolean current) {
-        return new Link(url(destination), destination.label(), current);
+    private Link link(InitiativeNavigationTarget initiativeNavigationTarget, boolean current) {
+        return new Link(url(initiativeNavigationTarget), initiativeNavigationTarget.label(), current);
     }
 
     private String below(String suffix) {
         return "/initiatives/" + reader.initiative().id() + suffix;
     }
 
-    private String url(Destination destination) {
-        return destination.url().apply(reader.initiative());
+    private String url(InitiativeNavigationTarget initiativeNavigationTarget) {
+        return initiativeNavigationTarget.url().apply(reader.initiative());
     }
 }

@@ -181,8 +181,8 @@ public class Initiatives {
                 .with("registeredName", data.name())
                 .with("directedBy", director.toString())
                 .with("registeredAt", now.toString())
-                .with(InitiativeBodies.DECIDES, Objects.toString(data.body(), null))
-                .with(InitiativeBodies.ADVISES, null)
+                .with(InitiativeBodyRecords.DECIDES, Objects.toString(data.body(), null))
+                .with(InitiativeBodyRecords.ADVISES, null)
                 .with(
                         "planned",
                         data.planned().stream()

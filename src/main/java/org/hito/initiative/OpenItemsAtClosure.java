@@ -24,8 +24,8 @@ public interface OpenItemsAtClosure {
         private static final int LONGEST = 390;
 
         /** Joins several user-written texts into one list. */
-        public static String list(Stream<String> told) {
-            return told.map(it -> it.strip().replaceFirst("\\.$", "")).collect(Collectors.joining("; "));
+        public static String list(Stream<String> descriptions) {
+            return descriptions.map(it -> it.strip().replaceFirst("\\.$", "")).collect(Collectors.joining("; "));
         }
 
         /** Several items that one decision settles. Names that do not fit are cut off; the text gives their number. */

@@ -20,7 +20,7 @@ public record PagePart(
         Predicate<Reader> condition,
         List<String> included,
         boolean startsOpen)
-        implements Destination {
+        implements InitiativeNavigationTarget {
 
     /** @param suffix what follows {@code /initiatives/<id>} in the part's path */
     public static PagePart of(String host, int order, String label, String suffix) {

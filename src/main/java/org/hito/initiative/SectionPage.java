@@ -19,7 +19,7 @@ public record SectionPage(
         Function<Initiative, String> url,
         Predicate<Reader> condition,
         List<String> included)
-        implements Destination {
+        implements InitiativeNavigationTarget {
 
     /** The current user's relation to an initiative. */
     public record Reader(Initiative initiative, InitiativeAccess.Sight sight, boolean recused) {

@@ -49,11 +49,11 @@ class ServiceMemberships implements ServiceInitiatives {
     }
 
     @Override
-    public List<ServiceInitiative> search(String words, int limit) {
+    public List<ServiceInitiative> search(String searchText, int limit) {
         return jdbc.sql(
                         "SELECT id, name FROM initiative WHERE exclusion IS NULL AND %s LIKE ALL (:words) ORDER BY lower(name), id LIMIT :limit"
                                 .formatted(SearchPatterns.plainSql("name || ' ' || reference")))
-                .param("words", SearchPatterns.all(words))
+                .param("words", SearchPatterns.all(searchText))
                 .param("limit", limit)
                 .query(Rows.of(ServiceInitiative.class))
                 .list();

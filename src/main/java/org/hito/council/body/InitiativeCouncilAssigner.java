@@ -5,7 +5,7 @@ import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.initiative.Initiative;
-import org.hito.initiative.InitiativeBodies;
+import org.hito.initiative.InitiativeBodyRecords;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.BadInput;
 import org.hito.platform.Permission;
@@ -72,6 +72,6 @@ class InitiativeCouncilAssigner {
                 .with("body", body.id().toString())
                 .with("name", body.name())
                 .with("bodyKind", body.kind().name());
-        auditLog.record(InitiativeBodies.withBodies(grounds == null ? named : named.with("grounds", grounds), now));
+        auditLog.record(InitiativeBodyRecords.withBodies(grounds == null ? named : named.with("grounds", grounds), now));
     }
 }

@@ -1,7 +1,7 @@
 package org.hito.council.condition;
 
 import java.util.UUID;
-import org.hito.initiative.Successors;
+import org.hito.initiative.SuccessorFinder;
 import org.hito.initiative.TeamChanged;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
@@ -15,21 +15,21 @@ public class ReassignConditions {
     private final ConditionTable table;
     private final ConditionProcess token;
     private final ConditionAuditWriter auditLog;
-    private final Successors successors;
+    private final SuccessorFinder successorFinder;
 
     ReassignConditions(
-            ConditionTable table, ConditionProcess token, ConditionAuditWriter auditLog, Successors successors) {
+            ConditionTable table, ConditionProcess token, ConditionAuditWriter auditLog, SuccessorFinder successorFinder) {
         this.table = table;
         this.token = token;
         this.auditLog = auditLog;
-        this.successors = successors;
+        this.successorFinder = successorFinder;
     }
 
     /** The open conditions of a person who leaves the team go to their successor. */
     @EventListener
     @Transactional(propagation = Propagation.MANDATORY)
     public void on(TeamChanged change) {
-        successors
+        successorFinder
                 .in(change.initiative(), change.successor(), role -> true)
                 .filter(it -> !it.remaining().contains(change.person()))
                 .ifPresent(it -> execute(change.initiative(), change.person(), it.person()));

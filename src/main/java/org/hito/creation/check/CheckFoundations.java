@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.council.rule.RuleMessage;
 import org.hito.initiative.Phase;
-import org.hito.initiative.UnfoundedStructures;
+import org.hito.initiative.MissingBodiesAndPosts;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -16,10 +16,10 @@ import org.springframework.transaction.annotation.Transactional;
 @Component
 public class CheckFoundations {
 
-    private final List<UnfoundedStructures> designed;
+    private final List<MissingBodiesAndPosts> designed;
     private final PhaseChecks checks;
 
-    CheckFoundations(List<UnfoundedStructures> designed, PhaseChecks checks) {
+    CheckFoundations(List<MissingBodiesAndPosts> designed, PhaseChecks checks) {
         this.designed = designed;
         this.checks = checks;
     }

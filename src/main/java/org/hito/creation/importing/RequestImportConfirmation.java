@@ -18,7 +18,7 @@ import org.hito.council.round.PutToVote;
 import org.hito.creation.registration.InitiativeDefaults;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
-import org.hito.initiative.InitiativeBodies;
+import org.hito.initiative.InitiativeBodyRecords;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.Permission;
@@ -185,7 +185,7 @@ public class RequestImportConfirmation
         included.forEach(it -> imports.update(it, InitiativeImport.Confirmation.ASKED, item));
         AuditEntry requestEntry = AuditEntry.of(AuditStream.initiative(id), "initiative.confirmation-asked")
                 .with("item", item.toString());
-        auditLog.record(InitiativeBodies.withBodies(requestEntry, initiative));
+        auditLog.record(InitiativeBodyRecords.withBodies(requestEntry, initiative));
     }
 
     private String text(InitiativeImport initiativeImport, List<ImportedWorkbook> included) {

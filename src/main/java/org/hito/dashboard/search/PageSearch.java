@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.hito.council.round.RestrictedDocuments;
 import org.hito.council.round.RoundAccess;
 import org.hito.dashboard.help.Guide;
-import org.hito.initiative.Destination;
+import org.hito.initiative.InitiativeNavigationTarget;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAccess.Sight;
@@ -39,7 +39,7 @@ class PageSearch {
     private record Page(String label, String section, String url) {}
 
     private final PageLayout pageLayout;
-    private final List<Destination> destinations;
+    private final List<InitiativeNavigationTarget> destinations;
     private final InitiativeList list;
     private final Initiatives initiatives;
     private final InitiativeAccess access;
@@ -48,7 +48,7 @@ class PageSearch {
 
     PageSearch(
             PageLayout pageLayout,
-            List<Destination> destinations,
+            List<InitiativeNavigationTarget> destinations,
             InitiativeList list,
             Initiatives initiatives,
             InitiativeAccess access,
@@ -71,7 +71,7 @@ class PageSearch {
     Stream<String> labels() {
         return Stream.concat(
                         Stream.concat(mainMenu(), help()).map(Page::label),
-                        destinations.stream().map(Destination::label))
+                        destinations.stream().map(InitiativeNavigationTarget::label))
                 .map(this::text);
     }
 
@@ -101,7 +101,7 @@ class PageSearch {
 
     /** The words that are in no label name the initiative, as in "indicadores energía". */
     private Stream<SearchHit> ofInitiatives(SearchTerms terms) {
-        List<Destination> named =
+        List<InitiativeNavigationTarget> named =
                 destinations.stream().filter(it -> terms.overlaps(name(it))).toList();
         if (named.isEmpty()) {
             return Stream.empty();
@@ -139,9 +139,9 @@ class PageSearch {
     }
 
     /** A page is also found by its section. */
-    private String name(Destination destination) {
-        return text(destination.label())
-                + (destination instanceof SectionPage page ? " " + text("InitiativeSection." + page.section()) : "");
+    private String name(InitiativeNavigationTarget initiativeNavigationTarget) {
+        return text(initiativeNavigationTarget.label())
+                + (initiativeNavigationTarget instanceof SectionPage page ? " " + text("InitiativeSection." + page.section()) : "");
     }
 
     private SearchHit hit(String label, String url, @Nullable UUID initiative, String place) {

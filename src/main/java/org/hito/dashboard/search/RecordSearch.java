@@ -14,7 +14,7 @@ import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.initiative.Exclusion;
 import org.hito.initiative.InitiativeAccess;
-import org.hito.initiative.UserScope;
+import org.hito.initiative.UserAccessScope;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
@@ -106,13 +106,13 @@ class RecordSearch {
     }
 
     private List<SearchHit> query(
-            List<Field> chosen, SearchTerms terms, int limit, BiFunction<Field, UserScope, String> select) {
+            List<Field> chosen, SearchTerms terms, int limit, BiFunction<Field, UserAccessScope, String> select) {
         if (chosen.isEmpty()) {
             return List.of();
         }
         boolean auditor = people.current().has(Role.AUDITOR);
-        UserScope scope =
-                RequestCache.read(new ScopeOf(people.current().id()), () -> new UserScope(jdbc, access, auditor));
+        UserAccessScope scope =
+                RequestCache.read(new ScopeOf(people.current().id()), () -> new UserAccessScope(jdbc, access, auditor));
         String union = chosen.stream().map(it -> select.apply(it, scope)).collect(Collectors.joining(" UNION ALL "));
         List<SearchHit> hits = scope.applyTo(jdbc.sql(
                         """
@@ -133,7 +133,7 @@ class RecordSearch {
 
     private record ScopeOf(UUID person) {}
 
-    private static String matches(Field field, SearchTerms terms, UserScope scope) {
+    private static String matches(Field field, SearchTerms terms, UserAccessScope scope) {
         String like = "searchable_text(" + field.text() + ") LIKE ";
         List<String> conditions = new ArrayList<>();
         terms.indexPatterns().forEach(it -> conditions.add(like + scope.parameter(it)));
@@ -150,19 +150,19 @@ class RecordSearch {
         return String.join(" AND ", conditions);
     }
 
-    private static String resembles(Field field, SearchTypoCorrector searchTypoCorrector, UserScope scope) {
+    private static String resembles(Field field, SearchTypoCorrector searchTypoCorrector, UserAccessScope scope) {
         String patterns = scope.parameter(searchTypoCorrector.indexPatterns().toArray(String[]::new));
         return "searchable_text(%s) LIKE ANY (%s) AND %s"
                 .formatted(field.text(), patterns, matchesAll(field, searchTypoCorrector.regexes(), scope));
     }
 
     /** {@code coalesce} keeps the planner from testing the expressions on its statistics. */
-    private static String matchesAll(Field field, List<String> regexes, UserScope scope) {
+    private static String matchesAll(Field field, List<String> regexes, UserAccessScope scope) {
         return "coalesce(searchable_text(%s) ~ ALL (%s), false)"
                 .formatted(field.text(), scope.parameter(regexes.toArray(String[]::new)));
     }
 
-    private static String select(Field field, String title, String matches, UserScope scope) {
+    private static String select(Field field, String title, String matches, UserAccessScope scope) {
         Searchable search = field.search();
         String visible = "(%s) AND (%s) AND %s"
                 .formatted(

@@ -9,7 +9,7 @@ import org.hito.command.CommandRoute;
 import org.hito.finance.ledger.MoneyEntryWarnings;
 import org.hito.finance.period.ClosedYearGuard;
 import org.hito.form.FormOption;
-import org.hito.initiative.OwnInitiatives;
+import org.hito.initiative.SelectableInitiatives;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
@@ -35,7 +35,7 @@ import tools.jackson.databind.node.ObjectNode;
         status = HttpStatus.CREATED,
         back = "/initiatives/{id}/funding")
 @CommandForm(title = "funding.record", lead = "funding.record.lead", branching = true, subjectField = "initiative")
-public class RecordContribution implements FormCommand<OwnInitiatives, Contribution> {
+public class RecordContribution implements FormCommand<SelectableInitiatives, Contribution> {
 
     static final String FORM = "record-contribution";
 
@@ -71,12 +71,12 @@ public class RecordContribution implements FormCommand<OwnInitiatives, Contribut
     }
 
     @Override
-    public Permission permission(OwnInitiatives initiatives) {
+    public Permission permission(SelectableInitiatives initiatives) {
         return access.permission(initiatives.first());
     }
 
     @Override
-    public FormPrefill prefill(OwnInitiatives initiatives) {
+    public FormPrefill prefill(SelectableInitiatives initiatives) {
         UUID initiative = initiatives.first().id();
         ObjectNode data = json.createObjectNode()
                 .put("initiative", initiative.toString())
@@ -86,12 +86,12 @@ public class RecordContribution implements FormCommand<OwnInitiatives, Contribut
     }
 
     @Override
-    public TaskForms.PreparedForm adjust(TaskForms.PreparedForm form, OwnInitiatives initiatives) {
+    public TaskForms.PreparedForm adjust(TaskForms.PreparedForm form, SelectableInitiatives initiatives) {
         return changes.adjust(form, initiatives.first().id());
     }
 
     @Override
-    public Contribution execute(OwnInitiatives initiatives, FormInput input) {
+    public Contribution execute(SelectableInitiatives initiatives, FormInput input) {
         RecordContributionForm form = input.validate(RecordContributionForm.class, contributorResolver::check);
         UUID initiative = UUID.fromString(form.initiative());
         projects.lock(form.projectId());

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.command.CommandRoute;
 import org.hito.command.Redirect;
-import org.hito.initiative.OwnInitiatives;
+import org.hito.initiative.SelectableInitiatives;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.CommandForm;
@@ -30,7 +30,7 @@ import tools.jackson.databind.json.JsonMapper;
         lead = "delivery.register.lead",
         branching = true,
         subjectField = "initiative")
-public class RegisterService implements FormCommand<OwnInitiatives, ClusterService> {
+public class RegisterService implements FormCommand<SelectableInitiatives, ClusterService> {
 
     private final TeamAccess access;
     private final ServiceTable table;
@@ -47,12 +47,12 @@ public class RegisterService implements FormCommand<OwnInitiatives, ClusterServi
     }
 
     @Override
-    public Permission permission(OwnInitiatives initiatives) {
+    public Permission permission(SelectableInitiatives initiatives) {
         return access.permission(initiatives.first());
     }
 
     @Override
-    public FormPrefill prefill(OwnInitiatives initiatives) {
+    public FormPrefill prefill(SelectableInitiatives initiatives) {
         return new FormPrefill(
                 json.createObjectNode()
                         .put("initiative", initiatives.first().id().toString()),
@@ -60,7 +60,7 @@ public class RegisterService implements FormCommand<OwnInitiatives, ClusterServi
     }
 
     @Override
-    public ClusterService execute(OwnInitiatives initiatives, FormInput input) {
+    public ClusterService execute(SelectableInitiatives initiatives, FormInput input) {
         RegisterServiceForm form = input.validate(RegisterServiceForm.class);
         UUID id = UUID.randomUUID();
         table.add(
@@ -79,7 +79,7 @@ public class RegisterService implements FormCommand<OwnInitiatives, ClusterServi
     }
 
     @Override
-    public Redirect redirect(OwnInitiatives initiatives, ClusterService service, Redirect standard) {
+    public Redirect redirect(SelectableInitiatives initiatives, ClusterService service, Redirect standard) {
         return standard.to("/services/" + service.id());
     }
 

@@ -15,10 +15,10 @@ class DocumentWithdrawalRecords implements RecordDeclaration {
 
     private static final String DOCUMENT = "document";
 
-    private final AuditedRows trailed;
+    private final AuditedRows auditedRows;
 
-    DocumentWithdrawalRecords(AuditedRows trailed) {
-        this.trailed = trailed;
+    DocumentWithdrawalRecords(AuditedRows auditedRows) {
+        this.auditedRows = auditedRows;
     }
 
     @Override
@@ -30,7 +30,7 @@ class DocumentWithdrawalRecords implements RecordDeclaration {
                 .with(PublishedEvents.of(DOCUMENT, "/documents/{document}", DOCUMENT)
                         .on("withdrawn", event))
                 .comparedBy(() -> List.of(Annulments.comparison(
-                        trailed,
+                        auditedRows,
                         DocumentWithdrawal.TYPE,
                         event,
                         "/documents/{id}/details",

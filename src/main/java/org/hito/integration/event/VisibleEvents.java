@@ -9,7 +9,7 @@ import org.hito.audit.record.RecordTypes;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.initiative.InitiativeAccess;
-import org.hito.initiative.UserScope;
+import org.hito.initiative.UserAccessScope;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -47,7 +47,7 @@ public class VisibleEvents {
             return new Page(List.of(), position);
         }
         PersonView reader = people.current();
-        UserScope scope = new UserScope(jdbc, access, reader.oversees());
+        UserAccessScope scope = new UserAccessScope(jdbc, access, reader.oversees());
         String condition = "position <= " + scope.parameter(head) + " AND " + visible(scope, types)
                 + (initiative == null ? "" : " AND event.initiative = " + scope.parameter(initiative));
         List<Event> events = feed.select(position, limit, condition, scope::applyTo);
@@ -55,7 +55,7 @@ public class VisibleEvents {
                 events, events.size() < limit ? head : events.get(limit - 1).position());
     }
 
-    private String visible(UserScope scope, List<String> wanted) {
+    private String visible(UserAccessScope scope, List<String> wanted) {
         StringBuilder cases = new StringBuilder("CASE");
         for (RecordType<?> record : records.all()) {
             for (PublishedEvents events : record.all(PublishedEvents.class)) {

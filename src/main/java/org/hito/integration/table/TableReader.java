@@ -24,7 +24,7 @@ import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.initiative.Exclusion;
 import org.hito.initiative.InitiativeAccess;
-import org.hito.initiative.UserScope;
+import org.hito.initiative.UserAccessScope;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Cursor;
@@ -94,7 +94,7 @@ public class TableReader {
         LiveTable table = declared.table();
         List<LiveColumn> columns = table.columns();
         Cursor cursor = Cursor.parse(after, 1);
-        UserScope scope = scope();
+        UserAccessScope scope = scope();
         String sql = "SELECT %s, %s FROM %s WHERE (%s) AND %s AND (%s) AND (%s) AND %s ORDER BY %s LIMIT %s"
                 .formatted(
                         selectList(columns),
@@ -124,7 +124,7 @@ public class TableReader {
         record ScopeOfRequest() {}
         LiveTable table = declared.table();
         List<LiveColumn> columns = table.columns();
-        UserScope scope = RequestCache.read(new ScopeOfRequest(), this::scope);
+        UserAccessScope scope = RequestCache.read(new ScopeOfRequest(), this::scope);
         String sql =
                 "SELECT %s, %s AS row_page, concat(%s) AS row_files, (%s) AS row_visible FROM %s WHERE (%s) AND (%s) LIMIT %s"
                         .formatted(
@@ -157,11 +157,11 @@ public class TableReader {
         return Optional.of(rows);
     }
 
-    private UserScope scope() {
-        return new UserScope(jdbc, access, people.current().has(Role.AUDITOR));
+    private UserAccessScope scope() {
+        return new UserAccessScope(jdbc, access, people.current().has(Role.AUDITOR));
     }
 
-    private JdbcClient.StatementSpec statement(String sql, UserScope scope, @Nullable UUID initiative) {
+    private JdbcClient.StatementSpec statement(String sql, UserAccessScope scope, @Nullable UUID initiative) {
         return scope.applyTo(access.bind(jdbc.sql(sql)))
                 .param("initiative", initiative)
                 .param("today", calendar.today())

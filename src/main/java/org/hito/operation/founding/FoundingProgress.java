@@ -12,7 +12,7 @@ import org.hito.council.body.Seat;
 import org.hito.initiative.FirmsOfCluster;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
-import org.hito.initiative.UnfoundedStructures;
+import org.hito.initiative.MissingBodiesAndPosts;
 import org.hito.platform.CommunityCalendar;
 import org.hito.project.register.WorkingGroup;
 import org.hito.project.register.WorkingGroups;
@@ -23,7 +23,7 @@ import org.springframework.stereotype.Component;
  * reads the actual records, regardless of how they were created.
  */
 @Component
-class FoundingProgress implements UnfoundedStructures {
+class FoundingProgress implements MissingBodiesAndPosts {
 
     private final Initiatives initiatives;
     private final Bodies bodies;

@@ -3,7 +3,7 @@ package org.hito.results.indicator;
 import java.util.List;
 import java.util.UUID;
 import org.hito.initiative.DirectorChanged;
-import org.hito.initiative.Successors;
+import org.hito.initiative.SuccessorFinder;
 import org.hito.initiative.TeamChanged;
 import org.hito.initiative.TeamRole;
 import org.jspecify.annotations.Nullable;
@@ -17,12 +17,12 @@ import org.springframework.transaction.annotation.Transactional;
 @Transactional(propagation = Propagation.MANDATORY)
 class IndicatorHandover {
 
-    private final Successors successors;
+    private final SuccessorFinder successorFinder;
     private final IndicatorTable table;
     private final IndicatorAuditWriter auditLog;
 
-    IndicatorHandover(Successors successors, IndicatorTable table, IndicatorAuditWriter auditLog) {
-        this.successors = successors;
+    IndicatorHandover(SuccessorFinder successorFinder, IndicatorTable table, IndicatorAuditWriter auditLog) {
+        this.successorFinder = successorFinder;
         this.table = table;
         this.auditLog = auditLog;
     }
@@ -40,7 +40,7 @@ class IndicatorHandover {
     }
 
     private void reassign(UUID initiative, @Nullable UUID preferred) {
-        successors.in(initiative, preferred, role -> role != TeamRole.SECRETARY).ifPresent(handover -> {
+        successorFinder.in(initiative, preferred, role -> role != TeamRole.SECRETARY).ifPresent(handover -> {
             for (Indicator indicator : table.of(List.of(initiative))) {
                 if (!handover.remaining().contains(indicator.responsible())) {
                     table.reassign(indicator.id(), handover.person());

@@ -12,7 +12,7 @@ import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.initiative.DirectorChanged;
 import org.hito.initiative.Initiatives;
-import org.hito.initiative.Successors;
+import org.hito.initiative.SuccessorFinder;
 import org.hito.initiative.Team;
 import org.hito.initiative.TeamChanged;
 import org.hito.workflow.task.InAppNotifications;
@@ -28,7 +28,7 @@ import org.springframework.transaction.annotation.Transactional;
 @Transactional(propagation = Propagation.MANDATORY)
 class TeamHandover {
 
-    private final Successors successors;
+    private final SuccessorFinder successorFinder;
     private final TodoTable todos;
     private final TaskOperations tasks;
     private final Colleagues colleagues;
@@ -39,7 +39,7 @@ class TeamHandover {
     private final AuditLog auditLog;
 
     TeamHandover(
-            Successors successors,
+            SuccessorFinder successorFinder,
             TodoTable todos,
             TaskOperations tasks,
             Colleagues colleagues,
@@ -48,7 +48,7 @@ class TeamHandover {
             People people,
             InAppNotifications inAppNotifications,
             AuditLog auditLog) {
-        this.successors = successors;
+        this.successorFinder = successorFinder;
         this.todos = todos;
         this.tasks = tasks;
         this.colleagues = colleagues;
@@ -89,7 +89,7 @@ class TeamHandover {
     }
 
     private void reassignTodos(UUID initiative, @Nullable UUID preferred) {
-        successors.in(initiative, preferred, role -> true).ifPresent(handover -> {
+        successorFinder.in(initiative, preferred, role -> true).ifPresent(handover -> {
             for (Todo todo : todos.reassign(initiative, handover.remaining(), handover.person())) {
                 auditLog.record(TeamworkRecords.TODOS.entry(TeamworkRecords.EDITED, todo));
                 inAppNotifications.withdraw(todo.path());

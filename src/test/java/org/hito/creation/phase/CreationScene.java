@@ -22,7 +22,7 @@ import org.hito.council.rule.Vote;
 import org.hito.creation.registration.RegisterInitiativeCommand;
 import org.hito.form.SchemaClient;
 import org.hito.initiative.Initiative;
-import org.hito.initiative.InitiativeBodies;
+import org.hito.initiative.InitiativeBodyRecords;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.document.UploadDocument;
 import org.hito.testing.Community;
@@ -112,7 +112,7 @@ public class CreationScene {
             return it;
         });
         if (!council.equals(before)) {
-            auditLog.record(InitiativeBodies.withBodies(
+            auditLog.record(InitiativeBodyRecords.withBodies(
                     AuditEntry.of(AuditStream.initiative(initiative), "council.body-named")
                             .with("body", council.toString())
                             .with("name", "Consejo Promotor")

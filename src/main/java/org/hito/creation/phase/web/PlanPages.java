@@ -14,7 +14,7 @@ import org.hito.command.Target;
 import org.hito.creation.phase.ReplanMilestone;
 import org.hito.creation.phase.ReplanMilestoneRequest;
 import org.hito.form.FormInvalid;
-import org.hito.initiative.DelaySplit;
+import org.hito.initiative.PostponementBreakdown;
 import org.hito.initiative.ExpectedMilestoneDate;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
@@ -106,9 +106,9 @@ class PlanPages {
         return phase == null || initiative.milestone(phase).status().approved() ? null : phase;
     }
 
-    private Optional<DelaySplit> split(Initiative initiative, MilestonePlan.Move move) {
+    private Optional<PostponementBreakdown> split(Initiative initiative, MilestonePlan.Move move) {
         LocalDate earliest = move.phase() == initiative.phase() ? from(initiative, move.from()) : calendar.today();
-        return DelaySplit.of(move.from(), calendar.today(), earliest, move.to(), days);
+        return PostponementBreakdown.of(move.from(), calendar.today(), earliest, move.to(), days);
     }
 
     /** The planned date, or the currently expected one if that is later; never a past date. */

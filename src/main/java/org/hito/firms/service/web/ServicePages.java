@@ -17,7 +17,7 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Initiatives;
-import org.hito.initiative.OwnInitiatives;
+import org.hito.initiative.SelectableInitiatives;
 import org.hito.platform.Ids;
 import org.hito.platform.list.Column;
 import org.hito.platform.list.Lists;
@@ -146,7 +146,7 @@ class ServicePages {
 
     /** The permission to register a service also covers delivering and retiring one. */
     private boolean registers(Initiative initiative) {
-        return commands.permits(RegisterService.class, new OwnInitiatives(List.of(initiative)));
+        return commands.permits(RegisterService.class, new SelectableInitiatives(List.of(initiative)));
     }
 
     private ClusterService find(String id) {

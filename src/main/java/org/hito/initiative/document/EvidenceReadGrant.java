@@ -13,14 +13,14 @@ import org.springframework.stereotype.Component;
 
 /** Lets users who may read a record download the files attached to it as evidence. */
 @Component
-class ReadEvidence implements ReadGrant {
+class EvidenceReadGrant implements ReadGrant {
 
     private final RecordTypes types;
     private final Initiatives initiatives;
     private final InitiativeAccess access;
     private final JdbcClient jdbc;
 
-    ReadEvidence(RecordTypes types, Initiatives initiatives, InitiativeAccess access, JdbcClient jdbc) {
+    EvidenceReadGrant(RecordTypes types, Initiatives initiatives, InitiativeAccess access, JdbcClient jdbc) {
         this.types = types;
         this.initiatives = initiatives;
         this.access = access;

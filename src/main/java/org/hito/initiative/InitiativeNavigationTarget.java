@@ -5,7 +5,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** A page of an initiative, or a part of one, that the navigation links to. */
-public sealed interface Destination permits SectionPage, PagePart {
+public sealed interface InitiativeNavigationTarget permits SectionPage, PagePart {
 
     /** The position among its siblings; smaller comes first. */
     int order();

@@ -10,7 +10,7 @@ import org.hito.platform.CommunityProfile;
 import org.hito.platform.WorkingDays;
 import org.junit.jupiter.api.Test;
 
-class DelaySplitTest {
+class PostponementBreakdownTest {
 
     /** A Monday in a month without holidays. */
     private static final LocalDate PLANNED = LocalDate.of(2031, 2, 3);
@@ -20,19 +20,19 @@ class DelaySplitTest {
 
     @Test
     void theExistingDelayEndsTodayAndExcludesTheForecast() {
-        assertThat(DelaySplit.of(PLANNED, PLANNED.plusDays(3), PLANNED.plusWeeks(2), PLANNED.plusWeeks(3), days))
-                .contains(new DelaySplit(3, 7, 5, PLANNED.plusWeeks(2)));
+        assertThat(PostponementBreakdown.of(PLANNED, PLANNED.plusDays(3), PLANNED.plusWeeks(2), PLANNED.plusWeeks(3), days))
+                .contains(new PostponementBreakdown(3, 7, 5, PLANNED.plusWeeks(2)));
     }
 
     @Test
     void workThatIsOnTimeHasNoExistingDelay() {
-        assertThat(DelaySplit.of(PLANNED, PLANNED.minusWeeks(2), PLANNED.minusWeeks(1), PLANNED.plusWeeks(3), days))
-                .contains(new DelaySplit(0, 0, 15, PLANNED));
+        assertThat(PostponementBreakdown.of(PLANNED, PLANNED.minusWeeks(2), PLANNED.minusWeeks(1), PLANNED.plusWeeks(3), days))
+                .contains(new PostponementBreakdown(0, 0, 15, PLANNED));
     }
 
     @Test
     void aDateBeforeTheExpectedOneAddsNothing() {
-        assertThat(DelaySplit.of(PLANNED, PLANNED, PLANNED.plusWeeks(2), PLANNED.plusWeeks(1), days))
+        assertThat(PostponementBreakdown.of(PLANNED, PLANNED, PLANNED.plusWeeks(2), PLANNED.plusWeeks(1), days))
                 .isEmpty();
     }
 }

@@ -16,14 +16,14 @@ import org.springframework.stereotype.Component;
  * audit log to detect tampering.
  */
 @Component
-public class InitiativeBodies implements RecordDeclaration {
+public class InitiativeBodyRecords implements RecordDeclaration {
 
     static final String DECIDES = "decidingBody";
     static final String ADVISES = "advisoryBody";
 
     private final AuditedRows rows;
 
-    InitiativeBodies(AuditedRows rows) {
+    InitiativeBodyRecords(AuditedRows rows) {
         this.rows = rows;
     }
 

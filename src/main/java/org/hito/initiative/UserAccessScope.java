@@ -12,7 +12,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 
 /** Builds the SQL conditions and parameters that limit a search or a table export to what the current user may see. */
-public final class UserScope implements SearchScope {
+public final class UserAccessScope implements SearchScope {
 
     /** Up to this many initiatives are listed by id, so that a common word reads no rows of other initiatives. */
     private static final int FEW = 50;
@@ -24,7 +24,7 @@ public final class UserScope implements SearchScope {
     private final List<UUID> worksIn = new ArrayList<>();
     private final List<UUID> seatedIn = new ArrayList<>();
 
-    public UserScope(JdbcClient jdbc, InitiativeAccess access, boolean auditor) {
+    public UserAccessScope(JdbcClient jdbc, InitiativeAccess access, boolean auditor) {
         this.auditor = auditor;
         if (auditor) {
             return;

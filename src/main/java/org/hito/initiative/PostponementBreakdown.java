@@ -12,10 +12,10 @@ import org.hito.platform.WorkingDays;
  * @param forecast the further delay that the remaining work is expected to cause
  * @param earliest the day that is expected without any added days
  */
-public record DelaySplit(int existing, int forecast, int added, LocalDate earliest) {
+public record PostponementBreakdown(int existing, int forecast, int added, LocalDate earliest) {
 
     /** Empty unless the new date is later than the planned one and no earlier than the expected one. */
-    public static Optional<DelaySplit> of(
+    public static Optional<PostponementBreakdown> of(
             LocalDate planned, LocalDate today, LocalDate expected, LocalDate proposed, WorkingDays days) {
         LocalDate earliest = expected.isAfter(planned) ? expected : planned;
         if (!proposed.isAfter(planned) || proposed.isBefore(earliest)) {
@@ -25,7 +25,7 @@ public record DelaySplit(int existing, int forecast, int added, LocalDate earlie
         int existing = days.late(planned, today);
         int forecast = Math.max(0, days.shift(planned, earliest) - existing);
         int added = Math.max(0, days.shift(planned, proposed) - existing - forecast);
-        return Optional.of(new DelaySplit(existing, forecast, added, earliest));
+        return Optional.of(new PostponementBreakdown(existing, forecast, added, earliest));
     }
 
     public int total() {

@@ -12,7 +12,7 @@ import org.springframework.stereotype.Component;
 
 /** Offers the vacant professional and secretary places of active initiatives, so that an invited person can fill one. */
 @Component
-class TeamPlaces implements SeatsToFill {
+class TeamVacancies implements SeatsToFill {
 
     private static final String VACANT =
             """
@@ -26,7 +26,7 @@ class TeamPlaces implements SeatsToFill {
     private final Team team;
     private final TeamMembership membership;
 
-    TeamPlaces(JdbcClient jdbc, Team team, TeamMembership membership) {
+    TeamVacancies(JdbcClient jdbc, Team team, TeamMembership membership) {
         this.jdbc = jdbc;
         this.team = team;
         this.membership = membership;

@@ -14,7 +14,7 @@ import org.springframework.stereotype.Component;
 
 /** Chooses who takes over work whose owner is no longer in the team. */
 @Component
-public class Successors {
+public class SuccessorFinder {
 
     /**
      * @param person who takes over
@@ -25,7 +25,7 @@ public class Successors {
     private final Team team;
     private final People people;
 
-    Successors(Team team, People people) {
+    SuccessorFinder(Team team, People people) {
         this.team = team;
         this.people = people;
     }

@@ -11,7 +11,7 @@ import org.springframework.stereotype.Component;
  * The initiatives that the current user can choose from in a form that asks for one. If the request already names an
  * initiative, it is the only one.
  */
-public record OwnInitiatives(List<Initiative> all) {
+public record SelectableInitiatives(List<Initiative> all) {
 
     public Initiative first() {
         return all.get(0);
@@ -23,7 +23,7 @@ public record OwnInitiatives(List<Initiative> all) {
 
     /** Throws if the current user may record nothing in the named initiative, or in any. */
     @Component
-    static class Loader implements SubjectLoader<OwnInitiatives> {
+    static class Loader implements SubjectLoader<SelectableInitiatives> {
 
         private final TeamAccess team;
 
@@ -32,22 +32,22 @@ public record OwnInitiatives(List<Initiative> all) {
         }
 
         @Override
-        public OwnInitiatives find(Target target) {
-            return new OwnInitiatives(team.mine(target.hasId() ? target.id("problem.initiative-not-found") : null));
+        public SelectableInitiatives find(Target target) {
+            return new SelectableInitiatives(team.mine(target.hasId() ? target.id("problem.initiative-not-found") : null));
         }
 
         @Override
-        public String page(OwnInitiatives initiatives) {
+        public String page(SelectableInitiatives initiatives) {
             return "/initiatives/" + initiatives.first().id();
         }
 
         @Override
-        public String title(OwnInitiatives initiatives) {
+        public String title(SelectableInitiatives initiatives) {
             return initiatives.first().name();
         }
 
         @Override
-        public UUID initiative(OwnInitiatives initiatives) {
+        public UUID initiative(SelectableInitiatives initiatives) {
             return initiatives.first().id();
         }
     }
