@@ -31,7 +31,7 @@ import org.hito.audit.RecordCheck;
 import org.hito.audit.record.LiveTables;
 import org.hito.creation.phase.CreationScene;
 import org.hito.integration.table.CitedRow;
-import org.hito.integration.table.TableReader;
+import org.hito.integration.table.LiveTableReader;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;
@@ -204,7 +204,7 @@ class AssessmentTest {
     }
 
     @Test
-    void aTableWithHiddenRowsIsNotRead(@Autowired TableReader reader, @Autowired LiveTables tables) {
+    void aTableWithHiddenRowsIsNotRead(@Autowired LiveTableReader reader, @Autowired LiveTables tables) {
         addTodo("one");
         Supplier<Optional<List<CitedRow>>> todos = () -> reader.allOrNone(tables.get("todos"), stage.initiative(), 10);
 

@@ -20,7 +20,7 @@ import org.hito.audit.record.LiveTables;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.integration.table.CitedRow;
-import org.hito.integration.table.TableReader;
+import org.hito.integration.table.LiveTableReader;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +42,7 @@ public class Assessor {
     private final Questionnaires questionnaires;
     private final InitiativeAccess access;
     private final LiveTables tables;
-    private final TableReader reader;
+    private final LiveTableReader reader;
     private final Gaps gaps;
     private final AnswerTexts texts;
     private final CommunityCalendar calendar;
@@ -51,7 +51,7 @@ public class Assessor {
             Questionnaires questionnaires,
             InitiativeAccess access,
             LiveTables tables,
-            TableReader reader,
+            LiveTableReader reader,
             Gaps gaps,
             AnswerTexts texts,
             CommunityCalendar calendar) {

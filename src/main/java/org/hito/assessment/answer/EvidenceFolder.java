@@ -19,9 +19,9 @@ import org.hito.document.Documents;
 import org.hito.document.FileDownload;
 import org.hito.initiative.document.ReadDocument;
 import org.hito.integration.table.CitedRow;
-import org.hito.integration.table.TableCatalogue;
+import org.hito.integration.table.LiveTableCatalogue;
 import org.hito.integration.table.TableDescription;
-import org.hito.integration.table.TableFile;
+import org.hito.integration.table.LiveTableFileWriter;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.PageOf;
 import org.hito.platform.file.FileNames;
@@ -46,7 +46,7 @@ public class EvidenceFolder {
 
     private final Assessor assessor;
     private final Questionnaires questionnaires;
-    private final TableCatalogue catalogue;
+    private final LiveTableCatalogue catalogue;
     private final Documents documents;
     private final ReadDocument reader;
     private final AnswerTexts texts;
@@ -57,7 +57,7 @@ public class EvidenceFolder {
     EvidenceFolder(
             Assessor assessor,
             Questionnaires questionnaires,
-            TableCatalogue catalogue,
+            LiveTableCatalogue catalogue,
             Documents documents,
             ReadDocument reader,
             AnswerTexts texts,
@@ -113,7 +113,7 @@ public class EvidenceFolder {
         String folder = "%02d-%s/".formatted(selection.questionnaire().items().indexOf(item) + 1, item.id());
         TableDescription table = catalogue.get(item.query().table().name());
         List<ListedFile> files = new ArrayList<>(List.of(begin(zip, folder, table.name() + ".xlsx")));
-        new TableFile(
+        new LiveTableFileWriter(
                         table,
                         calendar.zone(),
                         after -> new PageOf<>(

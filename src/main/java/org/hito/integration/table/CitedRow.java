@@ -21,6 +21,6 @@ public record CitedRow(Map<String, @Nullable Object> values, String path, String
     }
 
     public boolean differsFromAuditLog() {
-        return get(TableReader.WARNING) != null;
+        return get(LiveTableReader.WARNING) != null;
     }
 }

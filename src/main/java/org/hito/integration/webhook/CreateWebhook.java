@@ -49,7 +49,7 @@ public class CreateWebhook implements InputCommand<None, CreateWebhook.WebhookRe
 
     private final Webhooks webhooks;
     private final WebhookTable table;
-    private final WebhookInput fields;
+    private final WebhookInputValidator fields;
     private final WebhookCipher cipher;
     private final WebhookDispatcher dispatcher;
     private final EventFeed feed;
@@ -60,7 +60,7 @@ public class CreateWebhook implements InputCommand<None, CreateWebhook.WebhookRe
     CreateWebhook(
             Webhooks webhooks,
             WebhookTable table,
-            WebhookInput fields,
+            WebhookInputValidator fields,
             WebhookCipher cipher,
             WebhookDispatcher dispatcher,
             EventFeed feed,

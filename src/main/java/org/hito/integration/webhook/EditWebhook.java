@@ -47,7 +47,7 @@ public class EditWebhook implements InputCommand<Webhook, EditWebhook.WebhookCha
     private final Webhooks webhooks;
     private final WebhookTable table;
     private final WebhookDeliveryTable deliveries;
-    private final WebhookInput fields;
+    private final WebhookInputValidator fields;
     private final WebhookCipher cipher;
     private final AuditLog auditLog;
 
@@ -55,7 +55,7 @@ public class EditWebhook implements InputCommand<Webhook, EditWebhook.WebhookCha
             Webhooks webhooks,
             WebhookTable table,
             WebhookDeliveryTable deliveries,
-            WebhookInput fields,
+            WebhookInputValidator fields,
             WebhookCipher cipher,
             AuditLog auditLog) {
         this.webhooks = webhooks;
@@ -68,7 +68,7 @@ public class EditWebhook implements InputCommand<Webhook, EditWebhook.WebhookCha
 
     /** The types that the form shows as selected. None means all. */
     public static List<String> selectedTypes(Webhook webhook) {
-        return webhook.types().containsAll(WebhookInput.ALL_TYPES) ? List.of() : webhook.types();
+        return webhook.types().containsAll(WebhookInputValidator.ALL_TYPES) ? List.of() : webhook.types();
     }
 
     /** The form never shows the URL. */

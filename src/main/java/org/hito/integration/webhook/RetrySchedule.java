@@ -26,9 +26,9 @@ final class RetrySchedule {
     static @Nullable Instant retryAfter(String header, Instant now) {
         String value = header.strip();
         Instant latest = now.plus(LONGEST_REQUESTED_PAUSE);
-        Instant asked;
+        Instant requested;
         try {
-            asked = value.matches("\\d+")
+            requested = value.matches("\\d+")
                     ? now.plusSeconds(new BigInteger(value)
                             .min(BigInteger.valueOf(LONGEST_REQUESTED_PAUSE.toSeconds()))
                             .longValue())
@@ -36,10 +36,10 @@ final class RetrySchedule {
         } catch (DateTimeParseException malformed) {
             return null;
         }
-        if (!asked.isAfter(now)) {
+        if (!requested.isAfter(now)) {
             return null;
         }
-        return asked.isBefore(latest) ? asked : latest;
+        return requested.isBefore(latest) ? requested : latest;
     }
 
     /** The next attempt of a delivery that has just failed, or null if its retries have ended. */

@@ -23,7 +23,7 @@ class SendTestEvent implements ButtonCommand<Webhook, WebhookDelivery> {
     private final Webhooks webhooks;
     private final WebhookMessages messages;
     private final WebhookClient client;
-    private final DeliveryQueue queue;
+    private final WebhookDeliveryQueue queue;
     private final AuditLog auditLog;
     private final TransactionTemplate transaction;
     private final MessageHold hold;
@@ -33,7 +33,7 @@ class SendTestEvent implements ButtonCommand<Webhook, WebhookDelivery> {
             Webhooks webhooks,
             WebhookMessages messages,
             WebhookClient client,
-            DeliveryQueue queue,
+            WebhookDeliveryQueue queue,
             AuditLog auditLog,
             TransactionTemplate transaction,
             MessageHold hold,
@@ -58,9 +58,9 @@ class SendTestEvent implements ButtonCommand<Webhook, WebhookDelivery> {
     @Override
     public WebhookDelivery execute(Webhook webhook) {
         WebhookMessages.Message message = messages.test(webhook);
-        Attempt attempt = client.post(webhook, message.id(), message.body());
+        WebhookAttempt webhookAttempt = client.post(webhook, message.id(), message.body());
         return transaction.execute(status -> {
-            WebhookDelivery delivery = queue.recordTest(webhooks.lock(Target.of(webhook.id())), message, attempt);
+            WebhookDelivery delivery = queue.recordTest(webhooks.lock(Target.of(webhook.id())), message, webhookAttempt);
             auditLog.record(webhook.auditEntry(WebhookRecords.TESTED));
             return delivery;
         });

@@ -35,7 +35,7 @@ class WebhookClient {
     }
 
     /** The caller has checked that {@link WebhookCipher#canRead} the webhook. */
-    Attempt post(Webhook webhook, String messageId, String body) {
+    WebhookAttempt post(Webhook webhook, String messageId, String body) {
         long timestamp = clock.instant().getEpochSecond();
         HttpRequest request = HttpRequest.newBuilder(URI.create(decrypt(webhook, webhook.url())))
                 .timeout(TIMEOUT)
@@ -54,17 +54,17 @@ class WebhookClient {
                     .firstValue("Retry-After")
                     .map(it -> RetrySchedule.retryAfter(it, clock.instant()))
                     .orElse(null);
-            return Attempt.answered(response.statusCode(), retryAfter);
+            return WebhookAttempt.answered(response.statusCode(), retryAfter);
         } catch (PrivateAddressException e) {
-            return Attempt.unanswered(DeliveryFailure.PRIVATE_ADDRESS);
+            return WebhookAttempt.unanswered(DeliveryFailure.PRIVATE_ADDRESS);
         } catch (UnknownHostException e) {
-            return Attempt.unanswered(DeliveryFailure.UNKNOWN_HOST);
+            return WebhookAttempt.unanswered(DeliveryFailure.UNKNOWN_HOST);
         } catch (HttpTimeoutException e) {
-            return Attempt.unanswered(DeliveryFailure.TIMEOUT);
+            return WebhookAttempt.unanswered(DeliveryFailure.TIMEOUT);
         } catch (SSLException e) {
-            return Attempt.unanswered(DeliveryFailure.TLS);
+            return WebhookAttempt.unanswered(DeliveryFailure.TLS);
         } catch (IOException e) {
-            return Attempt.unanswered(DeliveryFailure.CONNECTION);
+            return WebhookAttempt.unanswered(DeliveryFailure.CONNECTION);
         }
     }
 

@@ -103,7 +103,7 @@ class WebhookDeliveryTable {
     }
 
     /** @param retryAt when to retry if the attempt failed, or null to give up */
-    WebhookDelivery recordAttempt(UUID id, Attempt attempt, Instant now, @Nullable Instant retryAt) {
+    WebhookDelivery recordAttempt(UUID id, WebhookAttempt webhookAttempt, Instant now, @Nullable Instant retryAt) {
         DeliveryState afterFailure = retryAt == null ? DeliveryState.FAILED : DeliveryState.PENDING;
         return jdbc.sql(
                         """
@@ -113,11 +113,11 @@ class WebhookDeliveryTable {
                         WHERE id = :id RETURNING *
                         """)
                 .param("id", id)
-                .param("state", (attempt.succeeded() ? DeliveryState.DELIVERED : afterFailure).name())
+                .param("state", (webhookAttempt.succeeded() ? DeliveryState.DELIVERED : afterFailure).name())
                 .param("now", Timestamp.from(now))
-                .param("next", attempt.succeeded() || retryAt == null ? null : Timestamp.from(retryAt), Types.TIMESTAMP)
-                .param("status", attempt.httpStatus(), Types.INTEGER)
-                .param("failure", attempt.failure(), Types.VARCHAR)
+                .param("next", webhookAttempt.succeeded() || retryAt == null ? null : Timestamp.from(retryAt), Types.TIMESTAMP)
+                .param("status", webhookAttempt.httpStatus(), Types.INTEGER)
+                .param("failure", webhookAttempt.failure(), Types.VARCHAR)
                 .query(ROW)
                 .single();
     }

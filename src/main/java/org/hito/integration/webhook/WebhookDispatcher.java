@@ -34,7 +34,7 @@ class WebhookDispatcher {
     private final ExecutorService senders = Executors.newCachedThreadPool(new CustomizableThreadFactory("webhook-"));
     private final WebhookTable webhooks;
     private final WebhookDeliveryTable deliveries;
-    private final DeliveryQueue queue;
+    private final WebhookDeliveryQueue queue;
     private final WebhookClient client;
     private final WebhookSettings settings;
     private final Clock clock;
@@ -47,7 +47,7 @@ class WebhookDispatcher {
     WebhookDispatcher(
             WebhookTable webhooks,
             WebhookDeliveryTable deliveries,
-            DeliveryQueue queue,
+            WebhookDeliveryQueue queue,
             WebhookClient client,
             WebhookSettings settings,
             Clock clock,
@@ -127,11 +127,11 @@ class WebhookDispatcher {
                 if (webhook == null || !cipher.canRead(webhook)) {
                     break;
                 }
-                Attempt attempt = client.post(webhook, delivery.eventId(), delivery.body());
+                WebhookAttempt webhookAttempt = client.post(webhook, delivery.eventId(), delivery.body());
                 if (Thread.currentThread().isInterrupted()) {
                     return;
                 }
-                queue.record(webhook, delivery, attempt);
+                queue.record(webhook, delivery, webhookAttempt);
             }
             webhooks.releaseClaim(id, claim);
         } catch (RuntimeException e) {

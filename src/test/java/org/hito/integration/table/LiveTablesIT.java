@@ -256,7 +256,7 @@ class LiveTablesIT {
                                 .as("a code without a label")
                                 .doesNotContainPattern("Label\":\"[A-Z_]{4,}\"");
                     }
-                    assertThat(TableFileTest.sheet(open("auditor", "/api/tables/" + name + ".xlsx")
+                    assertThat(LiveTableFileWriterTest.sheet(open("auditor", "/api/tables/" + name + ".xlsx")
                                     .getContentAsByteArray()))
                             .as(name)
                             .hasSize(rows.size() + 1);

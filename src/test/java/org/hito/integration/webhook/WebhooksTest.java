@@ -77,7 +77,7 @@ class WebhooksTest {
     WebhookCipher cipher;
 
     @Autowired
-    CredentialConversion conversion;
+    WebhookReencryption conversion;
 
     private WebhookReceiver receiver;
     private UUID admin;
@@ -210,7 +210,7 @@ class WebhooksTest {
     }
 
     @Test
-    void twoInstancesQueueAnEventOnceAndTheClaimOfAKilledOneLapses(@Autowired DeliveryQueue queue) {
+    void twoInstancesQueueAnEventOnceAndTheClaimOfAKilledOneLapses(@Autowired WebhookDeliveryQueue queue) {
         String initiative = newEvent();
         List<Webhook> readByBoth = table.all();
         queue.fill(readByBoth);

@@ -15,10 +15,10 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.audit.AccessAuditWriter;
 import org.hito.audit.record.LiveTables;
-import org.hito.integration.table.TableCatalogue;
+import org.hito.integration.table.LiveTableCatalogue;
 import org.hito.integration.table.TableDescription;
-import org.hito.integration.table.TableFile;
-import org.hito.integration.table.TableReader;
+import org.hito.integration.table.LiveTableFileWriter;
+import org.hito.integration.table.LiveTableReader;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
@@ -50,15 +50,15 @@ class TableApi {
     record LiveTableRows(List<Map<String, @Nullable Object>> items, @Nullable String next) {}
 
     private final LiveTables tables;
-    private final TableCatalogue catalogue;
-    private final TableReader reader;
+    private final LiveTableCatalogue catalogue;
+    private final LiveTableReader reader;
     private final AccessAuditWriter log;
     private final CommunityCalendar calendar;
 
     TableApi(
             LiveTables tables,
-            TableCatalogue catalogue,
-            TableReader reader,
+            LiveTableCatalogue catalogue,
+            LiveTableReader reader,
             AccessAuditWriter log,
             CommunityCalendar calendar) {
         this.tables = tables;
@@ -105,7 +105,7 @@ class TableApi {
             HttpServletRequest request,
             HttpServletResponse response)
             throws IOException {
-        TableFile file = attach(name, initiativeId(initiative), "csv", request, response);
+        LiveTableFileWriter file = attach(name, initiativeId(initiative), "csv", request, response);
         response.setContentType("text/csv;charset=UTF-8");
         file.writeCsv(response.getOutputStream());
     }
@@ -124,20 +124,20 @@ class TableApi {
             HttpServletRequest request,
             HttpServletResponse response)
             throws IOException {
-        TableFile file = attach(name, initiativeId(initiative), "xlsx", request, response);
+        LiveTableFileWriter file = attach(name, initiativeId(initiative), "xlsx", request, response);
         response.setContentType(XlsxSheet.CONTENT_TYPE);
         file.writeXlsx(response.getOutputStream());
     }
 
-    private TableFile attach(
+    private LiveTableFileWriter attach(
             String name,
             @Nullable UUID initiative,
             String format,
             HttpServletRequest request,
             HttpServletResponse response) {
         LiveTables.Declared table = tables.get(name);
-        TableFile file =
-                new TableFile(catalogue.get(name), calendar.zone(), after -> reader.batch(table, initiative, after));
+        LiveTableFileWriter file =
+                new LiveTableFileWriter(catalogue.get(name), calendar.zone(), after -> reader.batch(table, initiative, after));
         log.exported(loggedPath(request, initiative), format);
         response.setHeader(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"" + name + "." + format + "\"");
         return file;

@@ -4,7 +4,7 @@ import java.text.Collator;
 import java.util.Comparator;
 import java.util.Locale;
 import org.hito.integration.table.PowerQuery;
-import org.hito.integration.table.TableCatalogue;
+import org.hito.integration.table.LiveTableCatalogue;
 import org.hito.integration.table.TableDescription;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -15,9 +15,9 @@ import org.springframework.web.bind.annotation.PathVariable;
 @Controller
 class TablePages {
 
-    private final TableCatalogue catalogue;
+    private final LiveTableCatalogue catalogue;
 
-    TablePages(TableCatalogue catalogue) {
+    TablePages(LiveTableCatalogue catalogue) {
         this.catalogue = catalogue;
     }
 

@@ -8,15 +8,15 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** Re-encrypts the stored webhook URLs and secrets at startup, if they do not match the configured encryption key. */
 @Component
-class CredentialConversion implements SmartInitializingSingleton {
+class WebhookReencryption implements SmartInitializingSingleton {
 
-    private static final Logger LOG = LoggerFactory.getLogger(CredentialConversion.class);
+    private static final Logger LOG = LoggerFactory.getLogger(WebhookReencryption.class);
 
     private final WebhookTable table;
     private final WebhookCipher cipher;
     private final TransactionTemplate transaction;
 
-    CredentialConversion(WebhookTable table, WebhookCipher cipher, TransactionTemplate transaction) {
+    WebhookReencryption(WebhookTable table, WebhookCipher cipher, TransactionTemplate transaction) {
         this.table = table;
         this.cipher = cipher;
         this.transaction = transaction;

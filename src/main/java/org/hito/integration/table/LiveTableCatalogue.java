@@ -17,13 +17,13 @@ import org.springframework.stereotype.Component;
  * so that a report can be shared.
  */
 @Component
-public class TableCatalogue {
+public class LiveTableCatalogue {
 
     private final LiveTables tables;
     private final PublicUrl publicUrl;
     private final MessageSource texts;
 
-    TableCatalogue(LiveTables tables, PublicUrl publicUrl, MessageSource texts) {
+    LiveTableCatalogue(LiveTables tables, PublicUrl publicUrl, MessageSource texts) {
         this.tables = tables;
         this.publicUrl = publicUrl;
         this.texts = texts;
@@ -46,7 +46,7 @@ public class TableCatalogue {
         Locale locale = LocaleContextHolder.getLocale();
         Stream<Column> declared = table.columns().stream()
                 .map(it -> new Column(it.name(), it.type(), texts.getMessage(it.description(), locale)));
-        Stream<Column> common = Stream.of(TableReader.URL, TableReader.WARNING)
+        Stream<Column> common = Stream.of(LiveTableReader.URL, LiveTableReader.WARNING)
                 .map(it -> new Column(it, LiveColumn.Type.TEXT, texts.getMessage("table.column." + it, null, locale)));
         return new TableDescription(
                 table.name(),

@@ -9,18 +9,18 @@ import org.springframework.http.HttpStatus;
  *
  * @param retryAfter the time before which the receiver wants no further request
  */
-record Attempt(@Nullable Integer httpStatus, @Nullable DeliveryFailure failure, @Nullable Instant retryAfter) {
+record WebhookAttempt(@Nullable Integer httpStatus, @Nullable DeliveryFailure failure, @Nullable Instant retryAfter) {
 
-    static Attempt answered(int status, @Nullable Instant retryAfter) {
+    static WebhookAttempt answered(int status, @Nullable Instant retryAfter) {
         return switch (status / 100) {
-            case 2 -> new Attempt(status, null, null);
-            case 3 -> new Attempt(status, DeliveryFailure.REDIRECT, retryAfter);
-            default -> new Attempt(status, DeliveryFailure.HTTP_STATUS, retryAfter);
+            case 2 -> new WebhookAttempt(status, null, null);
+            case 3 -> new WebhookAttempt(status, DeliveryFailure.REDIRECT, retryAfter);
+            default -> new WebhookAttempt(status, DeliveryFailure.HTTP_STATUS, retryAfter);
         };
     }
 
-    static Attempt unanswered(DeliveryFailure failure) {
-        return new Attempt(null, failure, null);
+    static WebhookAttempt unanswered(DeliveryFailure failure) {
+        return new WebhookAttempt(null, failure, null);
     }
 
     /** Whether the receiver has retired its address. */

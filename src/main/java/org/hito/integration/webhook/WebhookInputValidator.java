@@ -17,7 +17,7 @@ import org.springframework.util.StringUtils;
 
 /** Validates the fields that creating and editing a webhook have in common. */
 @Component
-class WebhookInput {
+class WebhookInputValidator {
 
     static final List<String> ALL_TYPES = List.of("*");
 
@@ -29,7 +29,7 @@ class WebhookInput {
     private final EventTypes eventTypes;
     private final AddressGuard guard;
 
-    WebhookInput(EventTypes eventTypes, AddressGuard guard) {
+    WebhookInputValidator(EventTypes eventTypes, AddressGuard guard) {
         this.eventTypes = eventTypes;
         this.guard = guard;
     }

@@ -17,9 +17,9 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** Queues new events for delivery to webhooks, and records the result of each attempt. */
 @Component
-class DeliveryQueue {
+class WebhookDeliveryQueue {
 
-    private static final Logger LOG = LoggerFactory.getLogger(DeliveryQueue.class);
+    private static final Logger LOG = LoggerFactory.getLogger(WebhookDeliveryQueue.class);
     private static final int BATCH = 200;
 
     private final EventFeed feed;
@@ -30,7 +30,7 @@ class DeliveryQueue {
     private final Clock clock;
     private final AuditLog auditLog;
 
-    DeliveryQueue(
+    WebhookDeliveryQueue(
             EventFeed feed,
             WebhookMessages messages,
             WebhookTable webhooks,
@@ -73,38 +73,38 @@ class DeliveryQueue {
      * Does nothing if the webhook was deleted during the attempt. If it got another URL, a failure is dropped, so that the new
      * receiver gets the delivery at once.
      */
-    void record(Webhook sentTo, WebhookDelivery delivery, Attempt attempt) {
+    void record(Webhook sentTo, WebhookDelivery delivery, WebhookAttempt webhookAttempt) {
         transaction.executeWithoutResult(status -> webhooks.lock(sentTo.id())
-                .filter(webhook -> attempt.succeeded() || webhook.url().equals(sentTo.url()))
+                .filter(webhook -> webhookAttempt.succeeded() || webhook.url().equals(sentTo.url()))
                 .ifPresent(webhook -> {
                     Instant now = clock.instant();
-                    deliveries.recordAttempt(delivery.id(), attempt, now, retryAt(delivery, attempt, now));
-                    if (!attempt.succeeded()) {
-                        continueOutage(webhook, attempt, now);
+                    deliveries.recordAttempt(delivery.id(), webhookAttempt, now, retryAt(delivery, webhookAttempt, now));
+                    if (!webhookAttempt.succeeded()) {
+                        continueOutage(webhook, webhookAttempt, now);
                     }
-                    follow(webhook, attempt);
+                    follow(webhook, webhookAttempt);
                 }));
     }
 
     /** Logs a test message, which is not retried. The caller has locked the webhook. */
-    WebhookDelivery recordTest(Webhook webhook, WebhookMessages.Message message, Attempt attempt) {
-        follow(webhook, attempt);
+    WebhookDelivery recordTest(Webhook webhook, WebhookMessages.Message message, WebhookAttempt webhookAttempt) {
+        follow(webhook, webhookAttempt);
         Instant now = clock.instant();
-        return deliveries.recordAttempt(deliveries.add(webhook.id(), message, now), attempt, now, null);
+        return deliveries.recordAttempt(deliveries.add(webhook.id(), message, now), webhookAttempt, now, null);
     }
 
-    private static @Nullable Instant retryAt(WebhookDelivery delivery, Attempt attempt, Instant now) {
+    private static @Nullable Instant retryAt(WebhookDelivery delivery, WebhookAttempt webhookAttempt, Instant now) {
         Instant planned = RetrySchedule.nextAttempt(Objects.requireNonNullElse(delivery.failingSince(), now), now);
-        Instant asked = attempt.retryAfter();
-        return planned != null && asked != null && asked.isAfter(planned) ? asked : planned;
+        Instant requested = webhookAttempt.retryAfter();
+        return planned != null && requested != null && requested.isAfter(planned) ? requested : planned;
     }
 
     /** Applies what an answer means for all deliveries of the webhook. */
-    private void follow(Webhook webhook, Attempt attempt) {
-        Instant retryAfter = attempt.retryAfter();
-        if (attempt.succeeded()) {
+    private void follow(Webhook webhook, WebhookAttempt webhookAttempt) {
+        Instant retryAfter = webhookAttempt.retryAfter();
+        if (webhookAttempt.succeeded()) {
             endOutage(webhook);
-        } else if (attempt.gone() && !webhook.paused()) {
+        } else if (webhookAttempt.gone() && !webhook.paused()) {
             LOG.warn("{} is paused, because its receiver answered 410 Gone", webhook);
             webhooks.pauseAsGone(webhook.id());
             auditLog.record(webhook.auditEntry(WebhookRecords.GONE));
@@ -113,10 +113,10 @@ class DeliveryQueue {
         }
     }
 
-    private void continueOutage(Webhook webhook, Attempt attempt, Instant now) {
+    private void continueOutage(Webhook webhook, WebhookAttempt webhookAttempt, Instant now) {
         Instant since = webhook.failingSince();
         if (since == null) {
-            LOG.warn("{} is failing: {}", webhook, attempt);
+            LOG.warn("{} is failing: {}", webhook, webhookAttempt);
             since = now;
         }
         webhooks.markFailing(webhook.id(), since, RetrySchedule.nextProbe(since, now));

@@ -28,7 +28,7 @@ import org.hito.platform.PageOf;
 import org.junit.jupiter.api.Test;
 import org.springframework.web.util.DisconnectedClientHelper;
 
-class TableFileTest {
+class LiveTableFileWriterTest {
 
     private static final ZoneId BOGOTA = ZoneId.of("America/Bogota");
     private static final TableDescription TABLE = new TableDescription(
@@ -42,7 +42,7 @@ class TableFileTest {
 
     @Test
     void csvGuardsTextButNotNegativeNumbers() throws IOException {
-        new TableFile(TABLE, BOGOTA, after -> rows(1, null)).writeCsv(out);
+        new LiveTableFileWriter(TABLE, BOGOTA, after -> rows(1, null)).writeCsv(out);
 
         assertThat(out.toString(StandardCharsets.UTF_8).lines())
                 .containsExactly(
@@ -52,7 +52,7 @@ class TableFileTest {
 
     @Test
     void xlsxHasTypedCellsAndTheRowsOfAllBatches() throws IOException {
-        new TableFile(TABLE, BOGOTA, after -> rows(600, after == null ? "more" : null)).writeXlsx(out);
+        new LiveTableFileWriter(TABLE, BOGOTA, after -> rows(600, after == null ? "more" : null)).writeXlsx(out);
 
         List<Row> rows = sheet(out.toByteArray());
         assertThat(rows).hasSize(1201);
@@ -83,8 +83,8 @@ class TableFileTest {
         assertThatThrownBy(() -> failingInSecondBatch().writeCsv(closed)).isInstanceOf(IOException.class);
     }
 
-    private static TableFile failingInSecondBatch() {
-        return new TableFile(TABLE, BOGOTA, after -> {
+    private static LiveTableFileWriter failingInSecondBatch() {
+        return new LiveTableFileWriter(TABLE, BOGOTA, after -> {
             if (after != null) {
                 throw new UncheckedIOException(new EOFException("Connection reset"));
             }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Streams a live table (a data feed for Excel and Power BI) as CSV or XLSX, batch by batch. After a failure the output is
  * left unfinished, so that the server can cut the connection.
  */
-public final class TableFile {
+public final class LiveTableFileWriter {
 
     private interface RowWriter {
         void write(Collection<@Nullable Object> cells) throws IOException;
@@ -38,7 +38,7 @@ public final class TableFile {
     private PageOf<Map<String, @Nullable Object>> batch;
 
     /** Reads the first batch, while a failure can still become an error response. */
-    public TableFile(
+    public LiveTableFileWriter(
             TableDescription table,
             ZoneId zone,
             Function<@Nullable String, PageOf<Map<String, @Nullable Object>>> batches) {

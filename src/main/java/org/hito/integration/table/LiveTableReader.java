@@ -39,7 +39,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** Reads the rows of a live table (a data feed for Excel and Power BI) that the current user may see, in key order. */
 @Component
-public class TableReader {
+public class LiveTableReader {
 
     /** Every table ends with these two columns. */
     static final String URL = "url";
@@ -60,7 +60,7 @@ public class TableReader {
     private final MessageSource texts;
     private final TransactionTemplate transaction;
 
-    TableReader(
+    LiveTableReader(
             JdbcClient jdbc,
             InitiativeAccess access,
             People people,
