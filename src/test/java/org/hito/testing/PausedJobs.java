@@ -42,7 +42,7 @@ public class PausedJobs {
         this.keepRunning = keepRunning;
     }
 
-    /** Runs one job, such as {@code BulkWorker.drain}, at short intervals until the caller cancels the result. */
+    /** Runs one job, such as {@code BulkMigrationWorker.drain}, at short intervals until the caller cancels the result. */
     public Future<?> resume(String name) {
         Runnable job = jobs.getScheduledTasks().stream()
                 .map(it -> it.getTask().getRunnable())

@@ -33,7 +33,7 @@ class SubmitRelease implements InputCommand<ModelRelease, ReasonRequest, SubmitR
     public record SubmittedRelease(UUID id, ReleaseStatus status, String hash, UUID round) {}
 
     private final ModelReleases releases;
-    private final ReleaseQuestion question;
+    private final ReleaseVoteTextBuilder question;
     private final Bodies bodies;
     private final PutToVote putToVote;
     private final RoundList rounds;
@@ -42,7 +42,7 @@ class SubmitRelease implements InputCommand<ModelRelease, ReasonRequest, SubmitR
 
     SubmitRelease(
             ModelReleases releases,
-            ReleaseQuestion question,
+            ReleaseVoteTextBuilder question,
             Bodies bodies,
             PutToVote putToVote,
             RoundList rounds,

@@ -31,10 +31,10 @@ class WithdrawRelease implements InputCommand<ModelRelease, ReasonRequest, Model
 
     private final ModelReleases releases;
     private final InitiativeRoundUpdater rounds;
-    private final VoteResults results;
+    private final ReleaseVoteListener results;
     private final People people;
 
-    WithdrawRelease(ModelReleases releases, InitiativeRoundUpdater rounds, VoteResults results, People people) {
+    WithdrawRelease(ModelReleases releases, InitiativeRoundUpdater rounds, ReleaseVoteListener results, People people) {
         this.releases = releases;
         this.rounds = rounds;
         this.results = results;

@@ -25,16 +25,16 @@ final class ChangeSummary {
 
     private static final Pattern NUMBER = Pattern.compile("\\d+(?:\\.\\d+)?");
 
-    private final FileSet before;
-    private final FileSet after;
-    private final Wording wording;
+    private final ReleaseFileSet before;
+    private final ReleaseFileSet after;
+    private final ComparisonTexts comparisonTexts;
     private final List<FileChanges> differences;
     private final Map<String, FileChanges> summary = new LinkedHashMap<>();
 
-    ChangeSummary(FileSet before, FileSet after, List<FileChanges> differences) {
+    ChangeSummary(ReleaseFileSet before, ReleaseFileSet after, List<FileChanges> differences) {
         this.before = before;
         this.after = after;
-        this.wording = after.wording();
+        this.comparisonTexts = after.wording();
         this.differences = differences;
     }
 
@@ -68,8 +68,8 @@ final class ChangeSummary {
         }
         List<Change> changes = file.status() != Status.CHANGED
                 ? file.changes()
-                : FileSet.ifReadable(() -> new ProcessSummary(
-                                        before.process(name), after.process(name), file.changes(), wording)
+                : ReleaseFileSet.ifReadable(() -> new ProcessChangeSummary(
+                                        before.process(name), after.process(name), file.changes(), comparisonTexts)
                                 .changes())
                         .orElse(file.changes());
         List<Change> steps = changes.stream().map(it -> withQuestions(name, it)).toList();
@@ -80,7 +80,7 @@ final class ChangeSummary {
     }
 
     private Change whole(FileChanges file, List<Change> parts) {
-        Set<String> boilerplate = Set.of(wording.label("isExecutable"), wording.label("camunda.historyTimeToLive"));
+        Set<String> boilerplate = Set.of(comparisonTexts.label("isExecutable"), comparisonTexts.label("camunda.historyTimeToLive"));
         return new Change(
                 file.status(),
                 "",
@@ -101,7 +101,7 @@ final class ChangeSummary {
                         .filter(it -> !it.element().isEmpty())
                         .map(Change::title)
                         .collect(Collectors.joining("\n")))
-                .map(it -> plus(step, new Detail(wording.text("questions"), null, it)))
+                .map(it -> plus(step, new Detail(comparisonTexts.text("questions"), null, it)))
                 .orElse(step);
     }
 
@@ -128,7 +128,7 @@ final class ChangeSummary {
                         : new Change(
                                 Status.CHANGED,
                                 group.get(0).element(),
-                                wording.text("threshold", group.size()),
+                                comparisonTexts.text("threshold", group.size()),
                                 group.stream()
                                         .flatMap(rule -> rule.details().stream()
                                                 .map(it -> new Detail(
@@ -140,7 +140,7 @@ final class ChangeSummary {
     /** The same for the rules in whose cells one number has become another. */
     private List<Object> threshold(Change rule) {
         List<Object> cells = rule.details().stream()
-                .filter(it -> !it.label().equals(wording.label("description")))
+                .filter(it -> !it.label().equals(comparisonTexts.label("description")))
                 .filter(it -> !numbers(Objects.toString(it.before(), "")).isEmpty())
                 .<Object>map(it -> List.of(it.label(), numbers(Objects.toString(it.before(), "")), numbers(it.after())))
                 .toList();
@@ -156,7 +156,7 @@ final class ChangeSummary {
         for (Change text : bundle.changes()) {
             String key = text.element();
             Detail detail =
-                    new Detail(wording.text("english"), null, english.getOrDefault(key, wording.text("not-set")));
+                    new Detail(comparisonTexts.text("english"), null, english.getOrDefault(key, comparisonTexts.text("not-set")));
             boolean attached = oldTexts.containsKey(key) != newTexts.containsKey(key) || attach(key, detail);
             // The label of an arrow has no entry of its own, and is part of that of its source.
             if (!attached && Objects.equals(oldTexts.get(key), newTexts.get(key))) {
@@ -170,7 +170,7 @@ final class ChangeSummary {
         }
     }
 
-    private Map<String, String> spanish(FileSet files) {
+    private Map<String, String> spanish(ReleaseFileSet files) {
         Map<String, String> texts = new HashMap<>();
         differences.forEach(it -> texts.putAll(files.spanish(it.file())));
         return texts;

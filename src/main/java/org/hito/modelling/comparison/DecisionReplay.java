@@ -82,8 +82,8 @@ public class DecisionReplay {
                 || !releases.withoutProblems(release).isGranted()) {
             return List.of();
         }
-        FileSet active = comparison.files(releases.active());
-        FileSet proposed = comparison.files(release);
+        ReleaseFileSet active = comparison.files(releases.active());
+        ReleaseFileSet proposed = comparison.files(release);
         List<Recorded> recorded =
                 evaluations.latest(tables.stream().map(ModelFiles::id).toList());
         Map<String, List<Replay>> replays = new LinkedHashMap<>();
@@ -102,7 +102,7 @@ public class DecisionReplay {
                 .toList();
     }
 
-    private List<Replay> replay(String file, FileSet active, FileSet proposed, List<Recorded> recorded) {
+    private List<Replay> replay(String file, ReleaseFileSet active, ReleaseFileSet proposed, List<Recorded> recorded) {
         String decision = ModelFiles.id(file);
         DecisionTrial before = trials.get(new Source(decision, ByteBuffer.wrap(active.content(file))));
         DecisionTrial after = trials.get(new Source(decision, ByteBuffer.wrap(proposed.content(file))));
@@ -118,7 +118,7 @@ public class DecisionReplay {
 
     private TableImpact impact(
             String file,
-            FileSet proposed,
+            ReleaseFileSet proposed,
             List<Replay> replays,
             Map<HistoryEntry, DescribedEntry> readable,
             Map<UUID, String> names) {

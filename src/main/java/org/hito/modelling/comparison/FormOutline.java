@@ -39,14 +39,14 @@ final class FormOutline {
 
     private final JsonNode form;
     private final String textKey;
-    private final Wording wording;
+    private final ComparisonTexts comparisonTexts;
     private final Map<String, Field> fields = new LinkedHashMap<>();
     private final Map<String, String> labels = new HashMap<>();
 
-    FormOutline(String file, byte[] content, Wording wording) {
+    FormOutline(String file, byte[] content, ComparisonTexts comparisonTexts) {
         this.form = JsonMapper.shared().readTree(content);
         this.textKey = textKey(file);
-        this.wording = wording;
+        this.comparisonTexts = comparisonTexts;
         collect(form, "", "");
     }
 
@@ -55,7 +55,7 @@ final class FormOutline {
     }
 
     String title() {
-        return wording.translate(textKey, first(form, "title", "id"));
+        return comparisonTexts.translate(textKey, first(form, "title", "id"));
     }
 
     /** The labels of questions by {@code key}, and of their options by {@code key.VALUE}. */
@@ -64,10 +64,10 @@ final class FormOutline {
     }
 
     Outline outline() {
-        Part root = new Part("", wording.text("kind.form"), wording.quote(title()));
+        OutlineElement root = new OutlineElement("", comparisonTexts.text("kind.form"), comparisonTexts.quote(title()));
         putAll(root, "", form);
         root.properties().remove("type");
-        List<Part> sequence = fields.values().stream().map(this::part).toList();
+        List<OutlineElement> sequence = fields.values().stream().map(this::part).toList();
         return new Outline(
                 root.kind() + " " + root.name(),
                 Stream.concat(Stream.of(root), sequence.stream()).toList(),
@@ -88,52 +88,52 @@ final class FormOutline {
     }
 
     private void addLabel(String id, String spanish) {
-        labels.put(id, wording.translate(textKey + "." + id, spanish));
+        labels.put(id, comparisonTexts.translate(textKey + "." + id, spanish));
     }
 
-    private Part part(Field field) {
+    private OutlineElement part(Field field) {
         boolean question = field.json.has("key");
         String kind = question ? "question" : field.json.has("components") ? "section" : "text";
-        Part part = new Part(field.id, wording.text("kind." + kind), name(field.id));
-        putAll(part, "", field.json);
-        if (question && !part.properties().containsKey("validate.required")) {
-            put(part, "validate.required", BooleanNode.FALSE);
+        OutlineElement outlineElement = new OutlineElement(field.id, comparisonTexts.text("kind." + kind), name(field.id));
+        putAll(outlineElement, "", field.json);
+        if (question && !outlineElement.properties().containsKey("validate.required")) {
+            put(outlineElement, "validate.required", BooleanNode.FALSE);
         }
-        part.put("parent", wording.label("parent"), field.parent, name(field.parent));
-        return part;
+        outlineElement.put("parent", comparisonTexts.label("parent"), field.parent, name(field.parent));
+        return outlineElement;
     }
 
     private String name(String id) {
-        return wording.quote(labels.getOrDefault(id, id));
+        return comparisonTexts.quote(labels.getOrDefault(id, id));
     }
 
-    private void putAll(Part part, String prefix, JsonNode object) {
-        object.properties().forEach(it -> put(part, prefix + it.getKey(), it.getValue()));
+    private void putAll(OutlineElement outlineElement, String prefix, JsonNode object) {
+        object.properties().forEach(it -> put(outlineElement, prefix + it.getKey(), it.getValue()));
     }
 
-    private void put(Part part, String key, JsonNode json) {
+    private void put(OutlineElement outlineElement, String key, JsonNode json) {
         if (IGNORED.contains(key) || json.isNull() || OFF_BY_DEFAULT.contains(key) && json.equals(BooleanNode.FALSE)) {
             return;
         }
         if (json.isObject()) {
-            putAll(part, key + ".", json);
+            putAll(outlineElement, key + ".", json);
         } else if (key.equals("values")) {
-            part.put(
+            outlineElement.put(
                     key,
-                    wording.label(key),
+                    comparisonTexts.label(key),
                     options(json, it -> first(it, "label") + " (" + first(it, "value") + ")"),
                     options(json, it -> first(it, "label")));
         } else {
             String value = json.isString() ? json.stringValue() : json.toString();
-            part.put(key, wording.label(key), value, describe(key, value));
+            outlineElement.put(key, comparisonTexts.label(key), value, describe(key, value));
         }
     }
 
     private String describe(String key, String value) {
         return switch (key) {
-            case "type" -> wording.textOr("field." + value, value);
-            case "conditional.hide" -> new ExpressionWording(wording).condition(value, labels);
-            default -> wording.value(value);
+            case "type" -> comparisonTexts.textOr("field." + value, value);
+            case "conditional.hide" -> new ExpressionDescriber(comparisonTexts).condition(value, labels);
+            default -> comparisonTexts.value(value);
         };
     }
 

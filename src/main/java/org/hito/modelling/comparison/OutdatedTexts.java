@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param oldEnglish the English text for a key before the change, or null
  */
 record OutdatedTexts(
-        FileSet before,
-        FileSet after,
+        ReleaseFileSet before,
+        ReleaseFileSet after,
         Function<String, @Nullable String> oldEnglish,
         Function<String, @Nullable String> newEnglish) {
 
@@ -30,7 +30,7 @@ record OutdatedTexts(
                 .filter(it -> it.status() == Status.CHANGED)
                 .flatMap(it -> Stream.concat(
                         translations(it),
-                        FileSet.ifReadable(() -> numbers(it.file()).toList()).orElse(List.of()).stream()))
+                        ReleaseFileSet.ifReadable(() -> numbers(it.file()).toList()).orElse(List.of()).stream()))
                 .distinct()
                 .toList();
     }
@@ -54,7 +54,7 @@ record OutdatedTexts(
 
     private Stream<ReleaseWarning> numbers(String file) {
         if (file.endsWith(".dmn")) {
-            Map<String, Part> original = before.outline(file).byId();
+            Map<String, OutlineElement> original = before.outline(file).byId();
             return after.outline(file).sequence().stream()
                     .flatMap(rule -> Stream.ofNullable(original.get(rule.id())).flatMap(it -> rule(file, it, rule)));
         }
@@ -70,7 +70,7 @@ record OutdatedTexts(
     }
 
     /** Checks the rule's description, and the sentence with which Hito explains its result. */
-    private Stream<ReleaseWarning> rule(String file, Part old, Part rule) {
+    private Stream<ReleaseWarning> rule(String file, OutlineElement old, OutlineElement rule) {
         List<ReleaseWarning> warnings = new ArrayList<>();
         for (String number : gone(cells(old), cells(rule)).toList()) {
             rule.properties().forEach((key, it) -> {
@@ -83,7 +83,7 @@ record OutdatedTexts(
         return warnings.stream();
     }
 
-    private static String cells(Part rule) {
+    private static String cells(OutlineElement rule) {
         return rule.properties().entrySet().stream()
                 .filter(it -> it.getKey().startsWith("cell."))
                 .map(it -> it.getValue().value())

@@ -9,11 +9,11 @@ import java.util.stream.Collectors;
  *
  * @param sequence the parts whose order matters, such as questions and rules
  */
-record Outline(String title, List<Part> parts, List<Part> sequence) {
+record Outline(String title, List<OutlineElement> parts, List<OutlineElement> sequence) {
 
     static final Outline EMPTY = new Outline("", List.of(), List.of());
 
-    Map<String, Part> byId() {
-        return parts.stream().collect(Collectors.toMap(Part::id, it -> it, (first, duplicate) -> first));
+    Map<String, OutlineElement> byId() {
+        return parts.stream().collect(Collectors.toMap(OutlineElement::id, it -> it, (first, duplicate) -> first));
     }
 }

@@ -13,33 +13,33 @@ import java.util.stream.Stream;
 import org.hito.modelling.comparison.FileChanges.Change;
 import org.hito.modelling.comparison.FileChanges.Detail;
 import org.hito.modelling.comparison.FileChanges.Status;
-import org.hito.modelling.comparison.Part.Property;
+import org.hito.modelling.comparison.OutlineElement.Property;
 import org.jspecify.annotations.Nullable;
 
 /** Lists the parts that were added, changed, moved or removed between two versions of a file. */
-record OutlineComparison(Outline before, Outline after, Wording wording) {
+record OutlineComparison(Outline before, Outline after, ComparisonTexts wording) {
 
     /** The title of a new part already shows these properties. */
     private static final Set<String> IN_TITLE =
             Set.of("kind", "name", "label", "dateLabel", "title", "decision.name", "translation");
 
     List<Change> changes() {
-        Map<String, Part> remaining = new HashMap<>(before.byId());
+        Map<String, OutlineElement> remaining = new HashMap<>(before.byId());
         Set<String> moved = moved();
         List<Change> added = new ArrayList<>();
         List<Change> changed = new ArrayList<>();
-        for (Part part : after.parts()) {
-            Part old = remaining.remove(part.id());
+        for (OutlineElement outlineElement : after.parts()) {
+            OutlineElement old = remaining.remove(outlineElement.id());
             if (old == null) {
-                added.add(change(Status.ADDED, part, detailsOfNew(part)));
+                added.add(change(Status.ADDED, outlineElement, detailsOfNew(outlineElement)));
                 continue;
             }
-            List<Detail> details = differences(old, part);
-            if (moved.contains(part.id())) {
-                details.add(new Detail(wording.label("position"), position(before, old), position(after, part)));
+            List<Detail> details = differences(old, outlineElement);
+            if (moved.contains(outlineElement.id())) {
+                details.add(new Detail(wording.label("position"), position(before, old), position(after, outlineElement)));
             }
             if (!details.isEmpty()) {
-                changed.add(change(Status.CHANGED, part, details));
+                changed.add(change(Status.CHANGED, outlineElement, details));
             }
         }
         List<Change> removed = before.parts().stream()
@@ -49,31 +49,31 @@ record OutlineComparison(Outline before, Outline after, Wording wording) {
         return Stream.of(added, removed, changed).flatMap(List::stream).toList();
     }
 
-    private static Change change(Status status, Part part, List<Detail> details) {
-        return new Change(status, part.id(), part.kind() + " " + part.name(), List.copyOf(details));
+    private static Change change(Status status, OutlineElement outlineElement, List<Detail> details) {
+        return new Change(status, outlineElement.id(), outlineElement.kind() + " " + outlineElement.name(), List.copyOf(details));
     }
 
-    private List<Detail> detailsOfNew(Part part) {
+    private List<Detail> detailsOfNew(OutlineElement outlineElement) {
         List<Detail> details = new ArrayList<>();
-        part.properties().forEach((key, property) -> {
+        outlineElement.properties().forEach((key, property) -> {
             if (!IN_TITLE.contains(key)) {
                 details.add(new Detail(property.label(), null, property.text()));
             }
         });
-        if (!before.sequence().isEmpty() && after.sequence().contains(part)) {
-            details.add(new Detail(wording.label("position"), null, position(after, part)));
+        if (!before.sequence().isEmpty() && after.sequence().contains(outlineElement)) {
+            details.add(new Detail(wording.label("position"), null, position(after, outlineElement)));
         }
         return details;
     }
 
-    private List<Detail> differences(Part old, Part part) {
+    private List<Detail> differences(OutlineElement old, OutlineElement outlineElement) {
         Map<String, Property> all = new LinkedHashMap<>(old.properties());
-        all.putAll(part.properties());
+        all.putAll(outlineElement.properties());
         Property none = new Property("", "", wording.text("not-set"));
         List<Detail> details = new ArrayList<>();
         all.forEach((key, property) -> {
             Property from = old.properties().getOrDefault(key, none);
-            Property to = part.properties().getOrDefault(key, none);
+            Property to = outlineElement.properties().getOrDefault(key, none);
             if (!from.value().equals(to.value())) {
                 // Different values can read the same, such as two forms with the same title.
                 details.add(
@@ -85,8 +85,8 @@ record OutlineComparison(Outline before, Outline after, Wording wording) {
         return details;
     }
 
-    private String position(Outline outline, Part part) {
-        int index = outline.sequence().indexOf(part);
+    private String position(Outline outline, OutlineElement outlineElement) {
+        int index = outline.sequence().indexOf(outlineElement);
         return index < 1
                 ? wording.text("position.first")
                 : wording.text(
@@ -99,12 +99,12 @@ record OutlineComparison(Outline before, Outline after, Wording wording) {
         before.sequence().forEach(it -> oldIndexes.putIfAbsent(it.id(), oldIndexes.size()));
         Set<String> moved = new HashSet<>();
         TreeMap<Integer, Run> runsByEnd = new TreeMap<>();
-        for (Part part : after.sequence()) {
-            Integer index = oldIndexes.get(part.id());
+        for (OutlineElement outlineElement : after.sequence()) {
+            Integer index = oldIndexes.get(outlineElement.id());
             if (index != null) {
-                moved.add(part.id());
+                moved.add(outlineElement.id());
                 runsByEnd.tailMap(index, true).pollFirstEntry();
-                runsByEnd.put(index, new Run(part.id(), last(runsByEnd.headMap(index))));
+                runsByEnd.put(index, new Run(outlineElement.id(), last(runsByEnd.headMap(index))));
             }
         }
         for (Run run = last(runsByEnd); run != null; run = run.previous) {

@@ -42,20 +42,20 @@ final class ProcessOutline {
     record Link(String source, String target, String value, boolean otherwise, String label, String condition) {}
 
     private final String process;
-    private final Wording wording;
-    private final ExpressionWording expressions;
+    private final ComparisonTexts comparisonTexts;
+    private final ExpressionDescriber expressions;
     private final Map<String, Element> nodes = new LinkedHashMap<>();
     private final MultiValueMap<String, Element> flowsBySource = new LinkedMultiValueMap<>();
     private final Map<String, String> formTitles = new HashMap<>();
     private final Map<String, String> questionLabels = new HashMap<>();
 
     /** @param forms finds a form of the same release by its id */
-    ProcessOutline(String process, byte[] content, Function<String, Optional<FormOutline>> forms, Wording wording) {
+    ProcessOutline(String process, byte[] content, Function<String, Optional<FormOutline>> forms, ComparisonTexts comparisonTexts) {
         this.process = process;
-        this.wording = wording;
-        this.expressions = new ExpressionWording(wording);
+        this.comparisonTexts = comparisonTexts;
+        this.expressions = new ExpressionDescriber(comparisonTexts);
         collect(ModelXml.parse(content));
-        questionLabels.put(RequestModel.APPROVED, wording.text("council-approved"));
+        questionLabels.put(RequestModel.APPROVED, comparisonTexts.text("council-approved"));
         nodes.values().stream()
                 .map(it -> values(it).get("camunda.formRef"))
                 .filter(Objects::nonNull)
@@ -69,7 +69,7 @@ final class ProcessOutline {
     /** Gateways come last, because a reader looks for the steps first. */
     Outline outline() {
         return new Outline(
-                wording.text("kind.process") + " " + name(process),
+                comparisonTexts.text("kind.process") + " " + name(process),
                 nodes.values().stream()
                         .sorted(Comparator.comparing(it -> ModelXml.name(it).endsWith("Gateway")))
                         .map(this::part)
@@ -135,20 +135,20 @@ final class ProcessOutline {
         return values;
     }
 
-    private Part part(Element node) {
+    private OutlineElement part(Element node) {
         String id = node.getAttribute("id");
-        Part part = new Part(id, kind(node), name(id));
-        part.put("kind", wording.label("type"), ModelXml.name(node), kind(node));
-        values(node).forEach((key, value) -> part.put(key, wording.label(key), value, describe(key, value)));
+        OutlineElement outlineElement = new OutlineElement(id, kind(node), name(id));
+        outlineElement.put("kind", comparisonTexts.label("type"), ModelXml.name(node), kind(node));
+        values(node).forEach((key, value) -> outlineElement.put(key, comparisonTexts.label(key), value, describe(key, value)));
         List<Element> flows = outgoing(node);
-        part.put(
+        outlineElement.put(
                 "next",
-                wording.label("next"),
+                comparisonTexts.label("next"),
                 flows.stream()
                         .map(it -> it.getAttribute("targetRef") + " " + isDefault(node, it) + " " + flowValues(it))
                         .collect(Collectors.joining("\n")),
                 flows.stream().map(it -> describeFlow(node, it)).collect(Collectors.joining("\n")));
-        return part;
+        return outlineElement;
     }
 
     private String describe(String key, String value) {
@@ -159,23 +159,23 @@ final class ProcessOutline {
                     "camunda.properties.property.recipients" ->
                 Stream.of(value.split(","))
                         .map(String::strip)
-                        .map(it -> wording.textOr(
+                        .map(it -> comparisonTexts.textOr(
                                 "role." + it,
-                                wording.messageOr(
+                                comparisonTexts.messageOr(
                                         "analysis.done-by." + it,
-                                        wording.text(
-                                                "own-group", wording.groups().apply(it)))))
+                                        comparisonTexts.text(
+                                                "own-group", comparisonTexts.groups().apply(it)))))
                         .collect(Collectors.joining(", "));
-            case "camunda.formRef" -> wording.quote(formTitles.getOrDefault(value, value));
-            case "camunda.decisionRef" -> wording.quote(wording.messageOr("DecisionTable." + value, value));
-            case "camunda.delegateExpression" -> value.equals("${remindDelegate}") ? wording.text("reminder") : value;
-            case "calledElement" -> wording.textOr("process." + value, value);
+            case "camunda.formRef" -> comparisonTexts.quote(formTitles.getOrDefault(value, value));
+            case "camunda.decisionRef" -> comparisonTexts.quote(comparisonTexts.messageOr("DecisionTable." + value, value));
+            case "camunda.delegateExpression" -> value.equals("${remindDelegate}") ? comparisonTexts.text("reminder") : value;
+            case "calledElement" -> comparisonTexts.textOr("process." + value, value);
             case "camunda.dueDate" -> expressions.dueDate(value);
             case "timerEventDefinition.timeDuration" -> expressions.duration(value);
             case "timerEventDefinition.timeCycle" -> expressions.cycle(value);
             case "attachedToRef", "parent", "messageEventDefinition.messageRef", "errorEventDefinition.errorRef" ->
                 reference(value);
-            default -> wording.value(value);
+            default -> comparisonTexts.value(value);
         };
     }
 
@@ -203,20 +203,20 @@ final class ProcessOutline {
         String text = reference(flow.getAttribute("targetRef"));
         String condition = values.remove("conditionExpression");
         if (condition != null) {
-            text = wording.text("flow.if", text, expressions.condition(condition, questionLabels));
+            text = comparisonTexts.text("flow.if", text, expressions.condition(condition, questionLabels));
         }
         if (isDefault(source, flow)) {
-            text = wording.text("flow.otherwise", text);
+            text = comparisonTexts.text("flow.otherwise", text);
         }
         String label = values.remove("name");
         if (label != null) {
-            text = wording.translate(process + "." + flow.getAttribute("id"), label) + ": " + text;
+            text = comparisonTexts.translate(process + "." + flow.getAttribute("id"), label) + ": " + text;
         }
         return values.isEmpty() ? text : text + " (" + String.join(", ", values.values()) + ")";
     }
 
     private String kind(Element node) {
-        return wording.textOr("kind." + ModelXml.name(node), ModelXml.name(node));
+        return comparisonTexts.textOr("kind." + ModelXml.name(node), ModelXml.name(node));
     }
 
     String reference(String id) {
@@ -228,14 +228,14 @@ final class ProcessOutline {
     private String name(String id) {
         Element node = nodes.get(id);
         if (node != null && isNamed(id)) {
-            return wording.quote(
-                    wording.translate(id.equals(process) ? id : process + "." + id, node.getAttribute("name")));
+            return comparisonTexts.quote(
+                    comparisonTexts.translate(id.equals(process) ? id : process + "." + id, node.getAttribute("name")));
         }
         return flowsBySource.getOrDefault(id, List.of()).stream()
                 .map(it -> it.getAttribute("targetRef"))
                 .filter(this::isNamed)
                 .findFirst()
-                .map(it -> wording.text("unnamed", name(it)))
+                .map(it -> comparisonTexts.text("unnamed", name(it)))
                 .orElse(id);
     }
 

@@ -71,32 +71,32 @@ public class ReleaseComparison implements ActivationWarnings {
     /** What to know before a release is submitted, or before going back to it. */
     public List<ReleaseWarning> warnings(ModelRelease release) {
         if (!release.isPending()) {
-            Wording wording = files(release).wording();
+            ComparisonTexts comparisonTexts = files(release).wording();
             return undoneBy(release).stream()
                     .flatMap(file -> file.changes().stream()
-                            .map(it -> new ReleaseWarning(file.file(), it.element(), loss(file, it, wording))))
+                            .map(it -> new ReleaseWarning(file.file(), it.element(), loss(file, it, comparisonTexts))))
                     .toList();
         }
-        FileSet after = files(release);
+        ReleaseFileSet after = files(release);
         if (isUnchanged(release)) {
             return List.of(new ReleaseWarning("", "", after.wording().text("unchanged")));
         }
         ModelRelease active = releases.active();
-        FileSet before = files(active);
+        ReleaseFileSet before = files(active);
         return new OutdatedTexts(before, after, key -> english(active, key), key -> english(release, key))
                 .warnings(after.changesSince(before));
     }
 
     /** Names the change that going back undoes, and the values that return. */
-    private static String loss(FileChanges file, FileChanges.Change change, Wording wording) {
+    private static String loss(FileChanges file, FileChanges.Change change, ComparisonTexts comparisonTexts) {
         boolean wholeFile = change.element().isEmpty() && change.status() != FileChanges.Status.CHANGED;
         String loss =
-                wording.text((wholeFile ? "undone.file." : "undone.") + change.status(), change.title(), file.title());
+                comparisonTexts.text((wholeFile ? "undone.file." : "undone.") + change.status(), change.title(), file.title());
         String earlier = change.details().stream()
                 .filter(it -> it.before() != null)
                 .map(it -> (it.label() + ": " + it.before()).replace("\n", "; "))
                 .collect(Collectors.joining("; "));
-        return earlier.isEmpty() ? loss : loss + " " + wording.text("undone.earlier", earlier);
+        return earlier.isEmpty() ? loss : loss + " " + comparisonTexts.text("undone.earlier", earlier);
     }
 
     @Override
@@ -105,16 +105,16 @@ public class ReleaseComparison implements ActivationWarnings {
     }
 
     private List<FileChanges> summary(@Nullable ModelRelease from, ModelRelease to) {
-        FileSet before = files(from);
-        FileSet after = files(to);
+        ReleaseFileSet before = files(from);
+        ReleaseFileSet after = files(to);
         return new ChangeSummary(before, after, after.changesSince(before)).files();
     }
 
-    FileSet files(@Nullable ModelRelease release) {
+    ReleaseFileSet files(@Nullable ModelRelease release) {
         Locale language = LocaleContextHolder.getLocale();
-        return new FileSet(
+        return new ReleaseFileSet(
                 release == null ? ShippedModels.files() : releases.allFiles(release.id()),
-                new Wording(
+                new ComparisonTexts(
                         messages,
                         language,
                         key -> language.getLanguage().equals("en") ? english(release, key) : null,

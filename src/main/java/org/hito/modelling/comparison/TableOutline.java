@@ -28,25 +28,25 @@ final class TableOutline {
 
     private final String decision;
     private final Element definitions;
-    private final Wording wording;
+    private final ComparisonTexts comparisonTexts;
 
-    TableOutline(String decision, byte[] content, Wording wording) {
+    TableOutline(String decision, byte[] content, ComparisonTexts comparisonTexts) {
         this.decision = decision;
         this.definitions = ModelXml.parse(content);
-        this.wording = wording;
+        this.comparisonTexts = comparisonTexts;
     }
 
     Outline outline() {
         Map<String, String> values = values(definitions);
         values.keySet().removeAll(Set.of("name", "namespace"));
         values.putIfAbsent("decision.decisionTable.hitPolicy", "UNIQUE");
-        String name = wording.translate("DecisionTable." + decision, values.getOrDefault("decision.name", decision));
-        Part root = part("", "table", wording.quote(name), values);
-        List<Part> parts = new ArrayList<>(List.of(root));
+        String name = comparisonTexts.translate("DecisionTable." + decision, values.getOrDefault("decision.name", decision));
+        OutlineElement root = part("", "table", comparisonTexts.quote(name), values);
+        List<OutlineElement> parts = new ArrayList<>(List.of(root));
         for (String kind : List.of("input", "output")) {
-            elements(kind).forEach(it -> parts.add(part(columnId(it), kind, wording.quote(heading(it)), values(it))));
+            elements(kind).forEach(it -> parts.add(part(columnId(it), kind, comparisonTexts.quote(heading(it)), values(it))));
         }
-        List<Part> rules = rules();
+        List<OutlineElement> rules = rules();
         parts.addAll(rules);
         return new Outline(root.kind() + " " + root.name(), parts, rules);
     }
@@ -65,30 +65,30 @@ final class TableOutline {
 
     private String result(String value) {
         String prefix = decision.equals("gate-criteria") ? "project.criterion." : "reason." + decision + ".";
-        return wording.messageOr(prefix + value, wording.textOr("result." + value, wording.value(value)));
+        return comparisonTexts.messageOr(prefix + value, comparisonTexts.textOr("result." + value, comparisonTexts.value(value)));
     }
 
-    private List<Part> rules() {
+    private List<OutlineElement> rules() {
         List<Element> inputs = elements("input");
         List<Element> outputs = elements("output");
-        List<Part> rules = new ArrayList<>();
+        List<OutlineElement> rules = new ArrayList<>();
         for (Element rule : elements("rule")) {
             Map<String, String> values = values(rule);
             String number = String.valueOf(rules.size() + 1);
             String description = values.get("description");
-            Part part = part(
+            OutlineElement outlineElement = part(
                     rule.hasAttribute("id") ? rule.getAttribute("id") : number,
                     "rule",
-                    description == null ? number : number + " " + wording.quote(description),
+                    description == null ? number : number + " " + comparisonTexts.quote(description),
                     values);
-            putCells(part, "input", inputs, ModelXml.children(rule, "inputEntry"));
-            putCells(part, "output", outputs, ModelXml.children(rule, "outputEntry"));
-            rules.add(part);
+            putCells(outlineElement, "input", inputs, ModelXml.children(rule, "inputEntry"));
+            putCells(outlineElement, "output", outputs, ModelXml.children(rule, "outputEntry"));
+            rules.add(outlineElement);
         }
         return rules;
     }
 
-    private void putCells(Part rule, String kind, List<Element> columns, List<Element> cells) {
+    private void putCells(OutlineElement rule, String kind, List<Element> columns, List<Element> cells) {
         for (int i = 0; i < Math.min(columns.size(), cells.size()); i++) {
             Map<String, String> values = values(cells.get(i));
             // A dash and an empty cell both match any value.
@@ -96,22 +96,22 @@ final class TableOutline {
             String cell = String.join(" ", values.values());
             rule.put(
                     "cell." + columnId(columns.get(i)),
-                    wording.text("cell." + kind, heading(columns.get(i))),
+                    comparisonTexts.text("cell." + kind, heading(columns.get(i))),
                     cell,
                     kind.equals("output")
                             ? result(cell.replaceFirst("^\"([^\"]*)\"$", "$1"))
-                            : new ExpressionWording(wording).cell(cell));
+                            : new ExpressionDescriber(comparisonTexts).cell(cell));
         }
     }
 
-    private Part part(String id, String kind, String name, Map<String, String> values) {
-        Part part = new Part(id, wording.text("kind." + kind), name);
-        values.forEach((key, value) -> part.put(
+    private OutlineElement part(String id, String kind, String name, Map<String, String> values) {
+        OutlineElement outlineElement = new OutlineElement(id, comparisonTexts.text("kind." + kind), name);
+        values.forEach((key, value) -> outlineElement.put(
                 key,
-                wording.label(key),
+                comparisonTexts.label(key),
                 value,
-                key.endsWith("hitPolicy") ? wording.textOr("hit-policy." + value, value) : value));
-        return part;
+                key.endsWith("hitPolicy") ? comparisonTexts.textOr("hit-policy." + value, value) : value));
+        return outlineElement;
     }
 
     private List<Element> elements(String name) {
@@ -131,7 +131,7 @@ final class TableOutline {
         return Stream.of(column.getAttribute("label"), column.getAttribute("name"))
                 .filter(it -> !it.isBlank())
                 .findFirst()
-                .map(it -> wording.translate(decision + "." + columnId(column), it))
+                .map(it -> comparisonTexts.translate(decision + "." + columnId(column), it))
                 .orElseGet(() -> values(column).getOrDefault("inputExpression.text", ""));
     }
 

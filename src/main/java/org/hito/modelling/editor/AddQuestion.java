@@ -34,7 +34,7 @@ class AddQuestion implements GuidedChange {
 
     @Override
     public List<Item> items(DraftFile file) {
-        return !file.shipped().exists() || (Steps.isUsed(file) && acceptsQuestions(file.shipped()))
+        return !file.shipped().exists() || (EditableSteps.isUsed(file) && acceptsQuestions(file.shipped()))
                 ? List.of(new Item("", texts.title(file), ""))
                 : List.of();
     }

@@ -24,15 +24,15 @@ class AddStep implements GuidedChange {
     private static final String GATE = "project-gate";
 
     private final DraftTexts texts;
-    private final Steps steps;
-    private final Performers performers;
+    private final EditableSteps editableSteps;
+    private final AssigneeOptions assigneeOptions;
     private final AnswerConditions conditions;
     private final ReviewLoop reviews;
 
-    AddStep(DraftTexts texts, Steps steps, Performers performers, AnswerConditions conditions, ReviewLoop reviews) {
+    AddStep(DraftTexts texts, EditableSteps editableSteps, AssigneeOptions assigneeOptions, AnswerConditions conditions, ReviewLoop reviews) {
         this.texts = texts;
-        this.steps = steps;
-        this.performers = performers;
+        this.editableSteps = editableSteps;
+        this.assigneeOptions = assigneeOptions;
         this.conditions = conditions;
         this.reviews = reviews;
     }
@@ -50,8 +50,8 @@ class AddStep implements GuidedChange {
     @Override
     public List<Item> items(DraftFile file) {
         ProcessGraph graph = texts.graph(file);
-        return steps.predecessors(file, graph).stream()
-                .map(it -> steps.item(graph, it))
+        return editableSteps.predecessors(file, graph).stream()
+                .map(it -> editableSteps.item(graph, it))
                 .toList();
     }
 
@@ -65,14 +65,14 @@ class AddStep implements GuidedChange {
                 .put("type", FieldType.TEXTAREA.name())
                 .put("required", true);
         FormSchema form = texts.editorForm("step")
-                .withChoice("who", performers.options(file, LocaleContextHolder.getLocale()))
+                .withChoice("who", assigneeOptions.options(file, LocaleContextHolder.getLocale()))
                 .withChoice("condition", when);
         return new Prompt(file.id().equals(GATE) ? form.without("review") : form, initial);
     }
 
     @Override
     public DraftFile apply(DraftFile file, String after, ObjectNode answers) {
-        Wording name = Wording.of(answers, "name");
+        BilingualText name = BilingualText.of(answers, "name");
         String who = answers.path("who").asString();
         FormBuilder form = FormBuilder.create(file, name);
         answers.path("questions").forEach(form::add);
@@ -84,12 +84,12 @@ class AddStep implements GuidedChange {
                 .orElse(null);
         ProcessGraph graph = texts.graph(file);
         Element previous = graph.node(after);
-        Optional<Element> lane = new Lanes(graph).forPerformers(who, performers.laneName(who), previous);
+        Optional<Element> lane = new Lanes(graph).forPerformers(who, assigneeOptions.laneName(who), previous);
         Element task = graph.addTask(
                 "UserTask_" + Identifiers.pascalCase(name.spanish()),
                 previous,
                 name,
-                Wording.of(answers, "instructions"),
+                BilingualText.of(answers, "instructions"),
                 form.id(),
                 who);
         ProcessGraph.setDueDays(task, answers.path("dueDays").asInt(0));

@@ -24,7 +24,7 @@ import tools.jackson.databind.JsonNode;
 class AnswerConditions {
 
     /** @param expression without the surrounding {@code ${}}; it ends with an operator if it needs a number */
-    record Offer(String expression, FormField field, Wording question, Wording answer) {
+    record Offer(String expression, FormField field, BilingualText question, BilingualText answer) {
 
         String label() {
             Locale locale = LocaleContextHolder.getLocale();
@@ -132,25 +132,25 @@ class AnswerConditions {
     private static List<Offer> offers(
             OwnVariables.Variable answer, FormField field, String textKey, Map<String, String> english) {
         String name = answer.name();
-        Wording question = new Wording(field.label(), english.getOrDefault(textKey, ""));
+        BilingualText question = new BilingualText(field.label(), english.getOrDefault(textKey, ""));
         return switch (answer.kind()) {
             case BOOLEAN ->
                 answer.values().contains(false)
                         ? List.of(
-                                new Offer(name, field, question, Wording.YES),
-                                new Offer("!" + name, field, question, Wording.NO))
+                                new Offer(name, field, question, BilingualText.YES),
+                                new Offer("!" + name, field, question, BilingualText.NO))
                         : List.of();
             case NUMBER ->
                 List.of(
-                        new Offer(name + " >=", field, question, Wording.same("≥")),
-                        new Offer(name + " <=", field, question, Wording.same("≤")));
+                        new Offer(name + " >=", field, question, BilingualText.same("≥")),
+                        new Offer(name + " <=", field, question, BilingualText.same("≤")));
             case CHOICE ->
                 field.options().stream()
                         .map(it -> new Offer(
                                 name + " == '" + it.value() + "'",
                                 field,
                                 question,
-                                new Wording(it.label(), english.getOrDefault(textKey + "." + it.value(), ""))))
+                                new BilingualText(it.label(), english.getOrDefault(textKey + "." + it.value(), ""))))
                         .toList();
             case DATE, TEXT -> List.of();
         };

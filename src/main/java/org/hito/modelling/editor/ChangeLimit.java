@@ -96,9 +96,9 @@ class ChangeLimit implements GuidedChange {
         return graph.setCondition(flow, condition, label(operator, number));
     }
 
-    private static Wording label(String operator, BigDecimal number) {
+    private static BilingualText label(String operator, BigDecimal number) {
         String sign = operator.replace(">=", "≥").replace("<=", "≤");
-        return Wording.same(sign).followedBy(number);
+        return BilingualText.same(sign).followedBy(number);
     }
 
     private static MatchResult limit(Element flow) {

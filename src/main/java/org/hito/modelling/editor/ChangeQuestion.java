@@ -100,7 +100,7 @@ class ChangeQuestion implements GuidedChange {
                 english.put(optionKey(key, option), answer.path("labelEnglish").asString(""));
             }
         }
-        for (Wording label : Wording.of(answers, "newOptions").lines()) {
+        for (BilingualText label : BilingualText.of(answers, "newOptions").lines()) {
             String value = FormJson.freeValue(field, label.spanish());
             field.withArrayProperty("values").addObject().put("value", value).put("label", label.spanish());
             english.put(key + "." + value, label.english());

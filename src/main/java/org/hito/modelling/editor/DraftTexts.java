@@ -44,8 +44,8 @@ class DraftTexts {
     }
 
     /** A text that the editor writes into a model or a form. */
-    Wording wording(String key) {
-        return new Wording(
+    BilingualText wording(String key) {
+        return new BilingualText(
                 messages.getMessage("model-editor." + key, null, Locale.forLanguageTag("es")),
                 messages.getMessage("model-editor." + key, null, Locale.ENGLISH));
     }

@@ -35,11 +35,11 @@ final class FormBuilder {
     }
 
     /** A new form for a task of the process. */
-    static FormBuilder create(DraftFile process, Wording title) {
+    static FormBuilder create(DraftFile process, BilingualText title) {
         return create(process.formNamed(process.freeFileId(title.spanish())), title, keysInFolder(process));
     }
 
-    static FormBuilder create(DraftFile file, Wording title, Set<String> takenKeys) {
+    static FormBuilder create(DraftFile file, BilingualText title, Set<String> takenKeys) {
         FormBuilder builder =
                 new FormBuilder(file, FormJson.create(file.id(), title.spanish()), new HashSet<>(takenKeys));
         builder.english.put(file.textPrefix(), title.english());
@@ -62,9 +62,9 @@ final class FormBuilder {
 
     /** Adds the question that an administrator has described in one of the editor's forms. */
     void add(JsonNode question) {
-        Wording label = Wording.of(question, "label");
+        BilingualText label = BilingualText.of(question, "label");
         String type = question.path("type").asString();
-        List<Wording> options = Wording.of(question, "options").lines();
+        List<BilingualText> options = BilingualText.of(question, "options").lines();
         FieldType list = options.size() > MAX_RADIO_OPTIONS ? FieldType.SELECT : FieldType.RADIO;
         ObjectNode field = add(
                 type.equals(LIST) ? list : FieldType.valueOf(type),
@@ -72,21 +72,21 @@ final class FormBuilder {
                 label,
                 question.path("required").asBoolean(false));
         if (type.equals(FieldType.RADIO.name())) {
-            addOption(field, "YES", Wording.YES);
-            addOption(field, "NO", Wording.NO);
+            addOption(field, "YES", BilingualText.YES);
+            addOption(field, "NO", BilingualText.NO);
         }
         options.forEach(it -> addOption(field, FormJson.freeValue(field, it.spanish()), it));
     }
 
     /** The key gets a number if it is taken. */
-    ObjectNode add(FieldType type, String wantedKey, Wording label, boolean required) {
+    ObjectNode add(FieldType type, String wantedKey, BilingualText label, boolean required) {
         String key = Identifiers.unique(wantedKey, takenKeys::contains);
         takenKeys.add(key);
         english.put(file.textPrefix() + "." + key, label.english());
         return form.add(type, key, label.spanish(), required);
     }
 
-    void addOption(ObjectNode field, String value, Wording label) {
+    void addOption(ObjectNode field, String value, BilingualText label) {
         field.withArrayProperty("values").addObject().put("value", value).put("label", label.spanish());
         english.put(file.textPrefix() + "." + field.path("key").asString() + "." + value, label.english());
     }

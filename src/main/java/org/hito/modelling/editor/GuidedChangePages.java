@@ -43,7 +43,7 @@ class GuidedChangePages {
     private final DraftTexts texts;
     private final ModelReleases releases;
     private final GuidedChanges changes;
-    private final RequestTemplate requests;
+    private final RequestProcessGenerator requests;
     private final MessageSource messages;
     private final ReleaseComparison comparison;
 
@@ -52,7 +52,7 @@ class GuidedChangePages {
             DraftTexts texts,
             ModelReleases releases,
             GuidedChanges changes,
-            RequestTemplate requests,
+            RequestProcessGenerator requests,
             MessageSource messages,
             ReleaseComparison comparison) {
         this.drafts = drafts;

@@ -31,10 +31,10 @@ final class Lanes {
     }
 
     /** The lane of these performers. If they have none, it is added below the lane of the neighbour. */
-    Optional<Element> forPerformers(String who, Wording name, Element neighbour) {
+    Optional<Element> forPerformers(String who, BilingualText name, Element neighbour) {
         return of(neighbour).map(above -> Stream.concat(
                         model.all("userTask").stream()
-                                .filter(it -> Performers.of(it).equals(who))
+                                .filter(it -> AssigneeOptions.of(it).equals(who))
                                 .flatMap(it -> of(it).stream()),
                         model.where("lane", "name", name.spanish()).stream())
                 .findFirst()
@@ -81,7 +81,7 @@ final class Lanes {
         return free.orElse(bottom(band) + ROW / 2);
     }
 
-    private Element add(Wording name, Element above) {
+    private Element add(BilingualText name, Element above) {
         Element lane = graph.name(graph.add("lane", "Lane_" + Identifiers.pascalCase(name.spanish()), above), name);
         Rectangle upper = canvas.bounds(above);
         canvas.insertSpace(DiagramCanvas.Axis.Y, bottom(upper) - 1, ROW);

@@ -19,13 +19,13 @@ import tools.jackson.databind.node.ObjectNode;
 class MoveStep implements GuidedChange {
 
     private final DraftTexts texts;
-    private final Steps steps;
+    private final EditableSteps editableSteps;
     private final AnswerConditions conditions;
     private final ReviewLoop reviews;
 
-    MoveStep(DraftTexts texts, Steps steps, AnswerConditions conditions, ReviewLoop reviews) {
+    MoveStep(DraftTexts texts, EditableSteps editableSteps, AnswerConditions conditions, ReviewLoop reviews) {
         this.texts = texts;
-        this.steps = steps;
+        this.editableSteps = editableSteps;
         this.conditions = conditions;
         this.reviews = reviews;
     }
@@ -43,10 +43,10 @@ class MoveStep implements GuidedChange {
     @Override
     public List<Item> items(DraftFile file) {
         ProcessGraph graph = texts.graph(file);
-        List<Element> places = steps.predecessors(file, graph);
-        return steps.detachable(file, graph).stream()
+        List<Element> places = editableSteps.predecessors(file, graph);
+        return editableSteps.detachable(file, graph).stream()
                 .filter(it -> destinations(file, it, places).findAny().isPresent())
-                .map(it -> steps.item(graph, it.task()))
+                .map(it -> editableSteps.item(graph, it.task()))
                 .toList();
     }
 
@@ -54,8 +54,8 @@ class MoveStep implements GuidedChange {
     public Prompt prompt(DraftFile file, String task) {
         ProcessGraph graph = texts.graph(file);
         StepBlock block = StepBlock.of(graph, graph.node(task)).orElseThrow();
-        List<FormOption> options = destinations(file, block, steps.predecessors(file, graph))
-                .map(it -> steps.item(graph, it))
+        List<FormOption> options = destinations(file, block, editableSteps.predecessors(file, graph))
+                .map(it -> editableSteps.item(graph, it))
                 .map(it -> new FormOption(it.element(), it.label()))
                 .toList();
         return new Prompt(texts.editorForm("move").withChoice("after", options), JsonNodeFactory.instance.objectNode());
@@ -73,7 +73,7 @@ class MoveStep implements GuidedChange {
         block.remove();
         new StepInsertion(graph, previous).insert(task, lane, condition);
         DraftFile draft = decision == null ? file : reviews.add(file, graph, task, decision, previous);
-        return steps.withoutUnusedForms(texts.withGraph(draft, graph), block.refusals());
+        return editableSteps.withoutUnusedForms(texts.withGraph(draft, graph), block.refusals());
     }
 
     /** A questionnaire stays among the questionnaires, and a conditional step after the answers that it depends on. */

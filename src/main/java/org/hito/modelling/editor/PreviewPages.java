@@ -38,15 +38,15 @@ class PreviewPages {
     private final ModelReleases releases;
     private final Drafts drafts;
     private final DraftTexts texts;
-    private final Performers performers;
+    private final AssigneeOptions assigneeOptions;
     private final MessageSource messages;
 
     PreviewPages(
-            ModelReleases releases, Drafts drafts, DraftTexts texts, Performers performers, MessageSource messages) {
+            ModelReleases releases, Drafts drafts, DraftTexts texts, AssigneeOptions assigneeOptions, MessageSource messages) {
         this.releases = releases;
         this.drafts = drafts;
         this.texts = texts;
-        this.performers = performers;
+        this.assigneeOptions = assigneeOptions;
         this.messages = messages;
     }
 
@@ -120,7 +120,7 @@ class PreviewPages {
                 new TaskPreview(
                         translations.text(key).orElse(task.getAttribute("name")),
                         translations.text(key + ".documentation").orElse(ModelXml.text(task, "documentation")),
-                        performers.label(file, Performers.of(task), locale),
+                        assigneeOptions.label(file, AssigneeOptions.of(task), locale),
                         TaskAssignment.of(it -> task.getAttributeNS(ModelXml.CAMUNDA, it))
                                 .workingDays()));
         return localised(file.formOf(task));

@@ -69,11 +69,11 @@ final class ProcessGraph {
         return ModelXml.text(flow, "conditionExpression").replaceFirst("(?s)^[$#]\\{(.*)}$", "$1");
     }
 
-    Wording name(Element element) {
-        return new Wording(element.getAttribute("name"), english.getOrDefault(prefix + ModelXml.id(element), ""));
+    BilingualText name(Element element) {
+        return new BilingualText(element.getAttribute("name"), english.getOrDefault(prefix + ModelXml.id(element), ""));
     }
 
-    Element name(Element element, Wording name) {
+    Element name(Element element, BilingualText name) {
         element.setAttribute("name", name.spanish());
         english.put(prefix + ModelXml.id(element), name.english());
         return element;
@@ -87,10 +87,10 @@ final class ProcessGraph {
     }
 
     /** A new user task that is not yet connected. */
-    Element addTask(String id, Element sibling, Wording name, Wording instructions, String form, String who) {
+    Element addTask(String id, Element sibling, BilingualText name, BilingualText instructions, String form, String who) {
         Element task = name(add("userTask", id, sibling), name);
         useForm(task, form);
-        Performers.assign(task, who);
+        AssigneeOptions.assign(task, who);
         model.append(task, "documentation").setTextContent(instructions.spanish());
         english.put(prefix + ModelXml.id(task) + ".documentation", instructions.english());
         return task;
@@ -130,7 +130,7 @@ final class ProcessGraph {
         list(target, "incoming", flow);
     }
 
-    Element setCondition(Element flow, String condition, Wording label) {
+    Element setCondition(Element flow, String condition, BilingualText label) {
         clearCondition(flow);
         Element expression = model.append(name(flow, label), "conditionExpression");
         expression.setAttributeNS(

@@ -20,13 +20,13 @@ import tools.jackson.databind.node.ObjectNode;
 class ReassignStep implements GuidedChange {
 
     private final DraftTexts texts;
-    private final Steps steps;
-    private final Performers performers;
+    private final EditableSteps editableSteps;
+    private final AssigneeOptions assigneeOptions;
 
-    ReassignStep(DraftTexts texts, Steps steps, Performers performers) {
+    ReassignStep(DraftTexts texts, EditableSteps editableSteps, AssigneeOptions assigneeOptions) {
         this.texts = texts;
-        this.steps = steps;
-        this.performers = performers;
+        this.editableSteps = editableSteps;
+        this.assigneeOptions = assigneeOptions;
     }
 
     @Override
@@ -45,22 +45,22 @@ class ReassignStep implements GuidedChange {
         ProcessGraph graph = texts.graph(file);
         return graph.model().all("userTask").stream()
                 .filter(it -> file.acceptsSteps() && (file.isPhase() || file.isOwnStep(it)))
-                .filter(it -> !Performers.of(it).equals(RequestModel.REQUESTER))
+                .filter(it -> !AssigneeOptions.of(it).equals(RequestModel.REQUESTER))
                 .filter(it -> !file.isOwnStep(it) || !ProcessGraph.repeats(it))
-                .map(it -> steps.item(graph, it))
+                .map(it -> editableSteps.item(graph, it))
                 .toList();
     }
 
     @Override
     public Prompt prompt(DraftFile file, String id) {
         Element task = texts.graph(file).node(id);
-        ObjectNode initial = JsonNodeFactory.instance.objectNode().put("who", Performers.of(task));
+        ObjectNode initial = JsonNodeFactory.instance.objectNode().put("who", AssigneeOptions.of(task));
         Optional.ofNullable(TaskAssignment.of(it -> task.getAttributeNS(ModelXml.CAMUNDA, it))
                         .workingDays())
                 .ifPresent(it -> initial.put("dueDays", it));
         return new Prompt(
                 texts.editorForm("reassign")
-                        .withChoice("who", performers.options(file, LocaleContextHolder.getLocale())),
+                        .withChoice("who", assigneeOptions.options(file, LocaleContextHolder.getLocale())),
                 initial);
     }
 
@@ -72,8 +72,8 @@ class ReassignStep implements GuidedChange {
         String who = answers.path("who").asString();
         Optional<Element> before = lanes.of(task);
         Optional<Element> after =
-                who.equals(Performers.of(task)) ? before : lanes.forPerformers(who, performers.laneName(who), task);
-        Performers.assign(task, who);
+                who.equals(AssigneeOptions.of(task)) ? before : lanes.forPerformers(who, assigneeOptions.laneName(who), task);
+        AssigneeOptions.assign(task, who);
         ProcessGraph.setDueDays(task, answers.path("dueDays").asInt(0));
         if (!after.equals(before)) {
             changeLane(graph, task, after);

@@ -14,11 +14,11 @@ import tools.jackson.databind.node.ObjectNode;
 class RemoveStep implements GuidedChange {
 
     private final DraftTexts texts;
-    private final Steps steps;
+    private final EditableSteps editableSteps;
 
-    RemoveStep(DraftTexts texts, Steps steps) {
+    RemoveStep(DraftTexts texts, EditableSteps editableSteps) {
         this.texts = texts;
-        this.steps = steps;
+        this.editableSteps = editableSteps;
     }
 
     @Override
@@ -34,8 +34,8 @@ class RemoveStep implements GuidedChange {
     @Override
     public List<Item> items(DraftFile file) {
         ProcessGraph graph = texts.graph(file);
-        return steps.detachable(file, graph).stream()
-                .map(it -> steps.item(graph, it.task()))
+        return editableSteps.detachable(file, graph).stream()
+                .map(it -> editableSteps.item(graph, it.task()))
                 .toList();
     }
 
@@ -53,6 +53,6 @@ class RemoveStep implements GuidedChange {
         Optional<Element> lane = lanes.of(block.task());
         block.remove();
         lane.ifPresent(lanes::removeIfEmpty);
-        return steps.withoutUnusedForms(texts.withGraph(file, graph), nodes);
+        return editableSteps.withoutUnusedForms(texts.withGraph(file, graph), nodes);
     }
 }

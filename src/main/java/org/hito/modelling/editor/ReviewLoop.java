@@ -70,7 +70,7 @@ class ReviewLoop {
         }
         FormBuilder form = FormBuilder.create(file, text("correct"));
         form.add(FieldType.TEXTAREA, "corrections", text("corrections"), true);
-        String who = isReview(graph, previous) ? Performers.TEAM : Performers.of(previous);
+        String who = isReview(graph, previous) ? AssigneeOptions.TEAM : AssigneeOptions.of(previous);
         Element correction = correction(graph, review, "correct", form.id(), who);
         draw(graph, review, correction, new Lanes(graph).of(previous));
         new DiagramRouter(graph)
@@ -164,7 +164,7 @@ class ReviewLoop {
         return graph.name(graph.connectOtherwise(decision, target), text(SEND_BACK));
     }
 
-    private Wording text(String key) {
+    private BilingualText text(String key) {
         return texts.wording("review." + key);
     }
 }

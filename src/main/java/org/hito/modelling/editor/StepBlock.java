@@ -27,16 +27,16 @@ record StepBlock(ProcessGraph graph, Element task, Element entry, Element exit, 
     /** Empty if the task has several ways in or out, such as a task that a later review sends back to. */
     static Optional<StepBlock> of(ProcessGraph graph, Element task) {
         return onward(graph, task).flatMap(exit -> {
-            List<Element> refusals = graph.outgoing(graph.source(exit)).stream()
+            List<Element> rejectionElements = graph.outgoing(graph.source(exit)).stream()
                     .filter(it -> !it.equals(exit))
                     .map(graph::target)
                     .filter(it -> graph.incoming(it).size() == 1)
                     .toList();
             List<Element> entries = graph.incoming(task).stream()
-                    .filter(it -> !refusals.contains(graph.source(it)))
+                    .filter(it -> !rejectionElements.contains(graph.source(it)))
                     .toList();
             return entries.size() == 1
-                    ? Optional.of(new StepBlock(graph, task, entries.get(0), exit, refusals))
+                    ? Optional.of(new StepBlock(graph, task, entries.get(0), exit, rejectionElements))
                     : Optional.empty();
         });
     }

@@ -12,7 +12,7 @@ import org.w3c.dom.Element;
 /** Inserts a user task into the flow that follows a step. A conditional task goes between two exclusive gateways. */
 final class StepInsertion {
 
-    record Condition(String expression, Wording question, Wording answer) {}
+    record Condition(String expression, BilingualText question, BilingualText answer) {}
 
     private final ProcessGraph graph;
     private final Lanes lanes;

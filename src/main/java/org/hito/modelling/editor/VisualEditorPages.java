@@ -46,19 +46,19 @@ class VisualEditorPages {
     private final Drafts drafts;
     private final DraftTexts texts;
     private final ModelReleases releases;
-    private final Performers performers;
+    private final AssigneeOptions assigneeOptions;
     private final AnswerConditions conditions;
 
     VisualEditorPages(
             Drafts drafts,
             DraftTexts texts,
             ModelReleases releases,
-            Performers performers,
+            AssigneeOptions assigneeOptions,
             AnswerConditions conditions) {
         this.drafts = drafts;
         this.texts = texts;
         this.releases = releases;
-        this.performers = performers;
+        this.assigneeOptions = assigneeOptions;
         this.conditions = conditions;
     }
 
@@ -77,7 +77,7 @@ class VisualEditorPages {
                 labels(locale));
         model.addAttribute("settings", JsonMapper.shared().writeValueAsString(settings));
         if (file.type() == DraftFile.Type.PROCESS) {
-            model.addAttribute("performers", performers.options(file, locale))
+            model.addAttribute("performers", assigneeOptions.options(file, locale))
                     .addAttribute(
                             "forms",
                             files(

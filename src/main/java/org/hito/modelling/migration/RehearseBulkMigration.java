@@ -22,16 +22,16 @@ import org.springframework.http.HttpStatus;
         back = "/model-releases/{id}/migration",
         status = HttpStatus.ACCEPTED,
         errors = CommandRoute.Errors.ALL)
-public class RehearseBulkMigration implements ButtonCommand<ModelRelease, BulkProgress> {
+public class RehearseBulkMigration implements ButtonCommand<ModelRelease, BulkMigrationProgress> {
 
-    private final BulkQueue queue;
-    private final OutdatedWork outdated;
+    private final BulkMigrationQueue queue;
+    private final OutdatedProcessFinder outdated;
     private final ModelReleases releases;
     private final People people;
     private final AuditLog auditLog;
 
     RehearseBulkMigration(
-            BulkQueue queue, OutdatedWork outdated, ModelReleases releases, People people, AuditLog auditLog) {
+            BulkMigrationQueue queue, OutdatedProcessFinder outdated, ModelReleases releases, People people, AuditLog auditLog) {
         this.queue = queue;
         this.outdated = outdated;
         this.releases = releases;
@@ -50,7 +50,7 @@ public class RehearseBulkMigration implements ButtonCommand<ModelRelease, BulkPr
     }
 
     @Override
-    public BulkProgress execute(ModelRelease source) {
+    public BulkMigrationProgress execute(ModelRelease source) {
         Set<UUID> initiatives = outdated.initiativesOn(source);
         queue.queueRehearsals(
                 source.id(),

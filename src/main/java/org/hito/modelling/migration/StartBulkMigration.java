@@ -26,19 +26,19 @@ import org.springframework.http.HttpStatus;
         status = HttpStatus.ACCEPTED,
         errors = CommandRoute.Errors.ALL)
 public class StartBulkMigration
-        implements InputCommand<ModelRelease, StartBulkMigration.BulkMigrationRequest, BulkProgress> {
+        implements InputCommand<ModelRelease, StartBulkMigration.BulkMigrationRequest, BulkMigrationProgress> {
 
     /** @param skipped CATCH_UP or WAIVE */
     public record BulkMigrationRequest(
             @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String grounds,
             @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String skipped) {}
 
-    private final BulkQueue queue;
+    private final BulkMigrationQueue queue;
     private final ModelReleases releases;
     private final People people;
     private final AuditLog auditLog;
 
-    StartBulkMigration(BulkQueue queue, ModelReleases releases, People people, AuditLog auditLog) {
+    StartBulkMigration(BulkMigrationQueue queue, ModelReleases releases, People people, AuditLog auditLog) {
         this.queue = queue;
         this.releases = releases;
         this.people = people;
@@ -52,13 +52,13 @@ public class StartBulkMigration
 
     @Override
     public Permission precondition(ModelRelease source) {
-        BulkProgress progress = queue.progress(source.id());
+        BulkMigrationProgress progress = queue.progress(source.id());
         return progress.idle()
                 .unless(progress.ready() == 0, () -> StateConflict.harmless("problem.migration.not-rehearsed"));
     }
 
     @Override
-    public BulkProgress execute(ModelRelease source, BulkMigrationRequest input, InputCheck check) {
+    public BulkMigrationProgress execute(ModelRelease source, BulkMigrationRequest input, InputCheck check) {
         String grounds = check.grounds(input.grounds());
         SkippedSteps skipped = check.choice("skipped", input.skipped(), SkippedSteps.values());
         check.validate();

@@ -28,7 +28,7 @@ public class ActivateRelease implements ButtonCommand<ModelRelease, ModelRelease
     private final ApprovalSetting approval;
     private final People people;
     private final Clock clock;
-    private final ReleaseCouncilNotifier notices;
+    private final ReleaseCouncilNotifier notifier;
     private final ActivationWarnings warnings;
 
     ActivateRelease(
@@ -37,14 +37,14 @@ public class ActivateRelease implements ButtonCommand<ModelRelease, ModelRelease
             ApprovalSetting approval,
             People people,
             Clock clock,
-            ReleaseCouncilNotifier notices,
+            ReleaseCouncilNotifier notifier,
             ActivationWarnings warnings) {
         this.releases = releases;
         this.deployment = deployment;
         this.approval = approval;
         this.people = people;
         this.clock = clock;
-        this.notices = notices;
+        this.notifier = notifier;
         this.warnings = warnings;
     }
 
@@ -79,7 +79,7 @@ public class ActivateRelease implements ButtonCommand<ModelRelease, ModelRelease
         ModelRelease active = releases.markActive(release, clock.instant(), event);
         deployment.activate(files);
         if (release.status() != ReleaseStatus.APPROVED) {
-            notices.activatedWithoutVote(active);
+            notifier.activatedWithoutVote(active);
         }
         return active;
     }

@@ -12,7 +12,7 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hito.creation.phase.CreationScene.Stage;
-import org.hito.modelling.migration.OutdatedWork;
+import org.hito.modelling.migration.OutdatedProcessFinder;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.testing.Answer;
 import org.hito.testing.ChangedProcess;
@@ -34,7 +34,7 @@ class ProcessPerformanceIT extends ReleaseTestBase {
     private static final String DEFAULT = "Split_Join";
 
     @Autowired
-    OutdatedWork outdated;
+    OutdatedProcessFinder outdated;
 
     @Test
     void aDirectorSeesExactMetricsOfOwnInitiativesOnly() {

@@ -154,15 +154,15 @@ class ChangeSummaryTest {
     }
 
     private List<String> summary() {
-        FileSet before = files(base);
-        FileSet after = files(editor.files());
+        ReleaseFileSet before = files(base);
+        ReleaseFileSet after = files(editor.files());
         return new ChangeSummary(before, after, after.changesSince(before))
-                .files().stream().flatMap(it -> FileSetTest.lines(it).stream()).toList();
+                .files().stream().flatMap(it -> ReleaseFileSetTest.lines(it).stream()).toList();
     }
 
-    private static FileSet files(Map<String, byte[]> own) {
+    private static ReleaseFileSet files(Map<String, byte[]> own) {
         Map<String, byte[]> all = ShippedModels.files();
         all.putAll(own);
-        return new FileSet(all, FileSetTest.wording(Locale.ENGLISH));
+        return new ReleaseFileSet(all, ReleaseFileSetTest.wording(Locale.ENGLISH));
     }
 }

@@ -26,7 +26,7 @@ public final class GuidedEditor {
             .build();
 
     private final GuidedChanges changes;
-    private final RequestTemplate requests;
+    private final RequestProcessGenerator requests;
     private SortedMap<String, byte[]> own = new TreeMap<>();
 
     public GuidedEditor() {
@@ -37,18 +37,18 @@ public final class GuidedEditor {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        Steps steps = new Steps(texts);
-        Performers performers = new Performers(mock(Assignees.class), messages);
+        EditableSteps editableSteps = new EditableSteps(texts);
+        AssigneeOptions assigneeOptions = new AssigneeOptions(mock(Assignees.class), messages);
         AnswerConditions conditions = new AnswerConditions(texts);
         ReviewLoop reviews = new ReviewLoop(texts);
-        requests = new RequestTemplate(texts, performers, reviews);
+        requests = new RequestProcessGenerator(texts, assigneeOptions, reviews);
         changes = new GuidedChanges(List.of(
-                new AddStep(texts, steps, performers, conditions, reviews),
-                new ReassignStep(texts, steps, performers),
-                new MoveStep(texts, steps, conditions, reviews),
-                new RemoveStep(texts, steps),
+                new AddStep(texts, editableSteps, assigneeOptions, conditions, reviews),
+                new ReassignStep(texts, editableSteps, assigneeOptions),
+                new MoveStep(texts, editableSteps, conditions, reviews),
+                new RemoveStep(texts, editableSteps),
                 new ChangeLimit(texts, conditions),
-                new ChangeStarters(texts, performers),
+                new ChangeProcessStarters(texts, assigneeOptions),
                 new ChangeQuestion(texts),
                 new AddQuestion(texts, new ModelChecks()),
                 new ChangeThreshold(texts)));

@@ -35,7 +35,7 @@ class BulkMigrationIT extends MigrationTestBase {
     DataSource database;
 
     @Autowired
-    BulkQueue queue;
+    BulkMigrationQueue queue;
 
     private Future<?> worker;
 
@@ -69,7 +69,7 @@ class BulkMigrationIT extends MigrationTestBase {
         call(admin, 409, bulk, request);
         call(movesOn.director(), 403, bulk + "/rehearsal", Map.of());
         call(admin, 202, bulk + "/rehearsal", Map.of());
-        assertThat(finished(source)).isEqualTo(new BulkProgress(0, total + 1, 0, 0, 0));
+        assertThat(finished(source)).isEqualTo(new BulkMigrationProgress(0, total + 1, 0, 0, 0));
         assertThat(read(admin, bulk)).contains("Migrar " + (total + 1) + " iniciativas", "Revisión jurídica");
         Map<String, List<String>> rehearsed = JSON.readTree(read(admin, "/api" + bulk + "?limit=100"))
                 .path("items")
@@ -100,7 +100,7 @@ class BulkMigrationIT extends MigrationTestBase {
             blocker.rollback();
         }
 
-        assertThat(finished(source)).isEqualTo(new BulkProgress(0, 0, 0, total, 1));
+        assertThat(finished(source)).isEqualTo(new BulkMigrationProgress(0, 0, 0, total, 1));
         assertThat(read(admin, bulk)).contains("cambió desde el simulacro", "Hay una iniciativa por migrar");
         for (Stage stage : held) {
             assertThat(creation.waiting(stage)).isEmpty();
@@ -124,7 +124,7 @@ class BulkMigrationIT extends MigrationTestBase {
         return Stream.generate(() -> at(step)).limit(count).toList();
     }
 
-    private BulkProgress finished(ModelRelease source) {
+    private BulkMigrationProgress finished(ModelRelease source) {
         return await().atMost(PATIENCE).until(() -> queue.progress(source.id()), it -> it.waiting() == 0);
     }
 

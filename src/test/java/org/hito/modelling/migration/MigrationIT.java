@@ -48,7 +48,7 @@ class MigrationIT extends MigrationTestBase {
     RuntimeService runtime;
 
     @Autowired
-    OutdatedWork outdated;
+    OutdatedProcessFinder outdated;
 
     @Autowired
     ModelsUsed modelsUsed;

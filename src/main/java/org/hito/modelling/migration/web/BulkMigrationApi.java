@@ -3,9 +3,9 @@ package org.hito.modelling.migration.web;
 import io.swagger.v3.oas.annotations.Operation;
 import java.util.List;
 import java.util.UUID;
-import org.hito.modelling.migration.BulkItem;
-import org.hito.modelling.migration.BulkProgress;
-import org.hito.modelling.migration.BulkQueue;
+import org.hito.modelling.migration.BulkMigrationItem;
+import org.hito.modelling.migration.BulkMigrationProgress;
+import org.hito.modelling.migration.BulkMigrationQueue;
 import org.hito.modelling.release.ModelReleases;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
@@ -19,12 +19,12 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class BulkMigrationApi {
 
-    record BulkMigration(BulkProgress progress, List<BulkItem> items, @Nullable String next) {}
+    record BulkMigration(BulkMigrationProgress progress, List<BulkMigrationItem> items, @Nullable String next) {}
 
     private final ModelReleases releases;
-    private final BulkQueue queue;
+    private final BulkMigrationQueue queue;
 
-    BulkMigrationApi(ModelReleases releases, BulkQueue queue) {
+    BulkMigrationApi(ModelReleases releases, BulkMigrationQueue queue) {
         this.releases = releases;
         this.queue = queue;
     }
@@ -36,8 +36,8 @@ class BulkMigrationApi {
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {
         UUID source = releases.visible(id).id();
-        BulkProgress progress = queue.progress(source);
-        PageOf<BulkItem> page = queue.items(source, after, PageLimit.of(limit));
+        BulkMigrationProgress progress = queue.progress(source);
+        PageOf<BulkMigrationItem> page = queue.items(source, after, PageLimit.of(limit));
         return new BulkMigration(progress, page.items(), page.next());
     }
 }

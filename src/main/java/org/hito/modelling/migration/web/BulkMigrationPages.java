@@ -1,8 +1,8 @@
 package org.hito.modelling.migration.web;
 
 import org.hito.command.Commands;
-import org.hito.modelling.migration.BulkQueue;
-import org.hito.modelling.migration.OutdatedWork;
+import org.hito.modelling.migration.BulkMigrationQueue;
+import org.hito.modelling.migration.OutdatedProcessFinder;
 import org.hito.modelling.migration.RehearseBulkMigration;
 import org.hito.modelling.migration.StartBulkMigration;
 import org.hito.modelling.release.ModelRelease;
@@ -20,11 +20,11 @@ import org.springframework.web.bind.annotation.RequestParam;
 class BulkMigrationPages {
 
     private final ModelReleases releases;
-    private final OutdatedWork outdated;
-    private final BulkQueue queue;
+    private final OutdatedProcessFinder outdated;
+    private final BulkMigrationQueue queue;
     private final Commands commands;
 
-    BulkMigrationPages(ModelReleases releases, OutdatedWork outdated, BulkQueue queue, Commands commands) {
+    BulkMigrationPages(ModelReleases releases, OutdatedProcessFinder outdated, BulkMigrationQueue queue, Commands commands) {
         this.releases = releases;
         this.outdated = outdated;
         this.queue = queue;

@@ -7,7 +7,7 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.modelling.migration.MigrateInitiative;
 import org.hito.modelling.migration.MigrationSubject;
-import org.hito.modelling.migration.OutdatedWork;
+import org.hito.modelling.migration.OutdatedProcessFinder;
 import org.hito.modelling.migration.RehearseMigration;
 import org.hito.modelling.release.ModelReleases;
 import org.hito.platform.Ids;
@@ -27,7 +27,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 class MigrationPages {
 
     private final MigrationSubject.Loader subjects;
-    private final OutdatedWork outdated;
+    private final OutdatedProcessFinder outdated;
     private final ModelReleases releases;
     private final StepWaivers waivers;
     private final InitiativeFrames frames;
@@ -35,7 +35,7 @@ class MigrationPages {
 
     MigrationPages(
             MigrationSubject.Loader subjects,
-            OutdatedWork outdated,
+            OutdatedProcessFinder outdated,
             ModelReleases releases,
             StepWaivers waivers,
             InitiativeFrames frames,

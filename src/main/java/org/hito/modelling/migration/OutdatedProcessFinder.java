@@ -14,13 +14,13 @@ import org.springframework.stereotype.Component;
  * active release.
  */
 @Component
-public class OutdatedWork {
+public class OutdatedProcessFinder {
 
     private final RunningInstances instances;
     private final ModelReleases releases;
     private final OutdatedDeployments deployments;
 
-    OutdatedWork(RunningInstances instances, ModelReleases releases, OutdatedDeployments deployments) {
+    OutdatedProcessFinder(RunningInstances instances, ModelReleases releases, OutdatedDeployments deployments) {
         this.instances = instances;
         this.releases = releases;
         this.deployments = deployments;

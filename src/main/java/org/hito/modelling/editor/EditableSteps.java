@@ -9,11 +9,11 @@ import org.w3c.dom.Element;
 
 /** Lists the steps of a BPMN process that the editor can move, remove or add a new step after. */
 @Component
-class Steps {
+class EditableSteps {
 
     private final DraftTexts texts;
 
-    Steps(DraftTexts texts) {
+    EditableSteps(DraftTexts texts) {
         this.texts = texts;
     }
 

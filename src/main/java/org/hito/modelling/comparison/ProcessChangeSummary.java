@@ -20,7 +20,7 @@ import org.hito.modelling.comparison.ProcessOutline.Link;
  * Turns the differences between two versions of a process into the steps that were added, removed, moved or changed. The
  * gateways of a step, and the arrows that only make room for it, become part of its entry.
  */
-final class ProcessSummary {
+final class ProcessChangeSummary {
 
     /** Moving a step changes its own arrow, and those of its old and new predecessors. */
     private static final int ARROWS_OF_A_MOVE = 3;
@@ -29,7 +29,7 @@ final class ProcessSummary {
     private final ProcessOutline after;
     private final List<Link> oldLinks;
     private final List<Link> newLinks;
-    private final Wording wording;
+    private final ComparisonTexts comparisonTexts;
     private final List<Change> changes;
 
     /** The nodes that were added, removed or moved. */
@@ -37,13 +37,13 @@ final class ProcessSummary {
 
     private final Set<String> moved = new HashSet<>();
 
-    ProcessSummary(ProcessOutline before, ProcessOutline after, List<Change> changes, Wording wording) {
+    ProcessChangeSummary(ProcessOutline before, ProcessOutline after, List<Change> changes, ComparisonTexts comparisonTexts) {
         this.before = before;
         this.after = after;
         this.oldLinks = before.links();
         this.newLinks = after.links();
         this.changes = new ArrayList<>(changes);
-        this.wording = wording;
+        this.comparisonTexts = comparisonTexts;
         changes.stream().filter(it -> it.status() != Status.CHANGED).forEach(it -> displaced.add(it.element()));
         detectMoves();
     }
@@ -61,14 +61,14 @@ final class ProcessSummary {
                     ? !rerouted.isEmpty() || from(newLinks, id).size() > 1
                     : rerouted.contains(id);
             if (!showsPath) {
-                details.removeIf(it -> it.label().equals(wording.label("next")));
+                details.removeIf(it -> it.label().equals(comparisonTexts.label("next")));
             }
             if (displaced.contains(id) && change.status() != Status.REMOVED) {
                 position(after, newLinks, id)
                         .ifPresent(place -> details.add(
                                 0,
                                 new Detail(
-                                        wording.label("position"),
+                                        comparisonTexts.label("position"),
                                         moved.contains(id)
                                                 ? position(before, oldLinks, id).orElse(null)
                                                 : null,
@@ -86,13 +86,13 @@ final class ProcessSummary {
 
     /** A step has moved if the rest of the process agrees better once the step and its gateways are ignored. */
     private void detectMoves() {
-        List<Part> tasks = after.outline().parts().stream()
+        List<OutlineElement> tasks = after.outline().parts().stream()
                 .filter(it -> before.type(it.id()).equals("userTask")
                         && after.type(it.id()).equals("userTask"))
                 .toList();
         while (true) {
             int limit = rerouted(displaced).size() - ARROWS_OF_A_MOVE;
-            Part step = tasks.stream()
+            OutlineElement step = tasks.stream()
                     .filter(it -> limit >= 0 && rerouted(displacedWith(it.id())).size() <= limit)
                     .min(Comparator.comparingInt(
                             it -> rerouted(displacedWith(it.id())).size()))
@@ -219,7 +219,7 @@ final class ProcessSummary {
                     .orElseThrow();
             if (!process.type(node).endsWith("Gateway")) {
                 return Optional.of(
-                        wording.text(joined ? "position.after-join" : "position.after", process.reference(node)));
+                        comparisonTexts.text(joined ? "position.after-join" : "position.after", process.reference(node)));
             }
             joined |= into(links, node).size() > 1;
         }

@@ -22,7 +22,7 @@ import org.springframework.stereotype.Component;
  * forms). Its standard lines are shown in each reader's language.
  */
 @Component
-class ReleaseQuestion implements TitleTemplates {
+class ReleaseVoteTextBuilder implements TitleTemplates {
 
     private static final String TITLE = "model-vote.item.title";
     private static final String PAPER = "model-vote.item.paper";
@@ -36,7 +36,7 @@ class ReleaseQuestion implements TitleTemplates {
     private final CurrentUser currentUser;
     private final MessageSource messages;
 
-    ReleaseQuestion(ReleaseComparison comparison, CurrentUser currentUser, MessageSource messages) {
+    ReleaseVoteTextBuilder(ReleaseComparison comparison, CurrentUser currentUser, MessageSource messages) {
         this.comparison = comparison;
         this.currentUser = currentUser;
         this.messages = messages;

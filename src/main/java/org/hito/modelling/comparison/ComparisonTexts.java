@@ -13,7 +13,7 @@ import org.springframework.context.MessageSource;
  * @param translations gives the translation of a model's or form's text by its key, or null
  * @param groups gives the name of a group of the chamber by its key
  */
-record Wording(
+record ComparisonTexts(
         MessageSource messages,
         Locale language,
         Function<String, @Nullable String> translations,

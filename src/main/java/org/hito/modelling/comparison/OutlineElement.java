@@ -7,7 +7,7 @@ import java.util.Map;
  * One step, question, rule or translation in a model file, with all properties that are compared between versions. Layout is
  * left out.
  */
-record Part(String id, String kind, String name, Map<String, Property> properties) {
+record OutlineElement(String id, String kind, String name, Map<String, Property> properties) {
 
     /**
      * @param value what is compared
@@ -15,7 +15,7 @@ record Part(String id, String kind, String name, Map<String, Property> propertie
      */
     record Property(String label, String value, String text) {}
 
-    Part(String id, String kind, String name) {
+    OutlineElement(String id, String kind, String name) {
         this(id, kind, name, new LinkedHashMap<>());
     }
 

@@ -5,11 +5,11 @@ import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 
 /**
- * How many initiatives of a bulk migration are in each {@link BulkItem.State state}. All are zero before the first rehearsal
+ * How many initiatives of a bulk migration are in each {@link BulkMigrationItem.State state}. All are zero before the first rehearsal
  * (dry run).
  */
 @Schema(name = "BulkProgress")
-public record BulkProgress(int pending, int ready, int queued, int migrated, int blocked) {
+public record BulkMigrationProgress(int pending, int ready, int queued, int migrated, int blocked) {
 
     public int total() {
         return waiting() + ready + migrated + blocked;

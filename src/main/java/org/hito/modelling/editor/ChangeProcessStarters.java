@@ -13,16 +13,16 @@ import tools.jackson.databind.node.ObjectNode;
 /** Changes which roles and groups may start a request process that the chamber has defined. */
 @Component
 @Order(5)
-class ChangeStarters implements GuidedChange {
+class ChangeProcessStarters implements GuidedChange {
 
     private static final String STARTERS = "starters";
 
     private final DraftTexts texts;
-    private final Performers performers;
+    private final AssigneeOptions assigneeOptions;
 
-    ChangeStarters(DraftTexts texts, Performers performers) {
+    ChangeProcessStarters(DraftTexts texts, AssigneeOptions assigneeOptions) {
         this.texts = texts;
-        this.performers = performers;
+        this.assigneeOptions = assigneeOptions;
     }
 
     @Override
@@ -49,7 +49,7 @@ class ChangeStarters implements GuidedChange {
                 texts.editorForm("request")
                         .only(List.of(STARTERS))
                         .titled(texts.message("action.starters"))
-                        .withChoice(STARTERS, performers.starters(LocaleContextHolder.getLocale())),
+                        .withChoice(STARTERS, assigneeOptions.starters(LocaleContextHolder.getLocale())),
                 initial);
     }
 

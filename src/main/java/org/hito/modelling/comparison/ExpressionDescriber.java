@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * Describes conditions, table cells and durations in plain language. Anything that it does not recognise stays as it was
  * written.
  */
-final class ExpressionWording {
+final class ExpressionDescriber {
 
     private static final Pattern TOKEN = Pattern.compile("'[^']*'|\"[^\"]*\"|[\\p{L}\\w.]+|[<>=!]=|&&|\\|\\||\\S");
 
@@ -28,10 +28,10 @@ final class ExpressionWording {
             "==", "eq", "=", "eq", "!=", "ne", "<", "lt", "<=", "le", ">", "gt", ">=", "ge", "&&", "and", "||", "or",
             "!", "not");
 
-    private final Wording wording;
+    private final ComparisonTexts comparisonTexts;
 
-    ExpressionWording(Wording wording) {
-        this.wording = wording;
+    ExpressionDescriber(ComparisonTexts comparisonTexts) {
+        this.comparisonTexts = comparisonTexts;
     }
 
     /** @param labels the labels of questions by {@code key}, and of their options by {@code key.VALUE} */
@@ -43,36 +43,36 @@ final class ExpressionWording {
                 TOKEN.matcher(body).results().map(MatchResult::group).toList()) {
             if (labels.containsKey(token)) {
                 question = token;
-                words.add(wording.quote(labels.get(token)));
+                words.add(comparisonTexts.quote(labels.get(token)));
             } else if (token.length() > 1 && (token.startsWith("'") || token.startsWith("\""))) {
                 String constant = token.substring(1, token.length() - 1);
-                words.add(wording.quote(labels.getOrDefault(question + "." + constant, constant)));
+                words.add(comparisonTexts.quote(labels.getOrDefault(question + "." + constant, constant)));
             } else {
-                words.add(wording.textOr("operator." + OPERATORS.getOrDefault(token, token), constant(token)));
+                words.add(comparisonTexts.textOr("operator." + OPERATORS.getOrDefault(token, token), constant(token)));
             }
         }
         String text = String.join(" ", words).replace("( ", "(").replace(" )", ")");
-        return words.size() == 1 ? wording.text("is-true", text) : text;
+        return words.size() == 1 ? comparisonTexts.text("is-true", text) : text;
     }
 
     private String constant(String token) {
         return LARGE_NUMBER.matcher(token).matches()
-                ? NumberFormat.getIntegerInstance(wording.language()).format(Long.parseLong(token))
-                : wording.value(token);
+                ? NumberFormat.getIntegerInstance(comparisonTexts.language()).format(Long.parseLong(token))
+                : comparisonTexts.value(token);
     }
 
     String cell(String cell) {
         Matcher threshold = THRESHOLD.matcher(cell);
         if (threshold.matches()) {
-            return wording.text("operator." + OPERATORS.get(threshold.group(1))) + " " + threshold.group(2);
+            return comparisonTexts.text("operator." + OPERATORS.get(threshold.group(1))) + " " + threshold.group(2);
         }
-        return wording.value(cell);
+        return comparisonTexts.value(cell);
     }
 
     String dueDate(String duration) {
         Matcher days = DURATION.matcher(duration);
         return days.matches() && "D".equals(days.group(2))
-                ? wording.text("working-days", Integer.valueOf(days.group(1)))
+                ? comparisonTexts.text("working-days", Integer.valueOf(days.group(1)))
                 : duration(duration);
     }
 
@@ -82,8 +82,8 @@ final class ExpressionWording {
             return duration;
         }
         return parts.group(1) != null
-                ? wording.text("duration." + parts.group(2), Integer.valueOf(parts.group(1)))
-                : wording.text("duration.T" + parts.group(4), Integer.valueOf(parts.group(3)));
+                ? comparisonTexts.text("duration." + parts.group(2), Integer.valueOf(parts.group(1)))
+                : comparisonTexts.text("duration.T" + parts.group(4), Integer.valueOf(parts.group(3)));
     }
 
     String cycle(String cycle) {
@@ -92,7 +92,7 @@ final class ExpressionWording {
             return cycle;
         }
         return parts.group(1).isEmpty()
-                ? wording.text("cycle.endless", duration(parts.group(2)))
-                : wording.text("cycle", duration(parts.group(2)), Integer.valueOf(parts.group(1)));
+                ? comparisonTexts.text("cycle.endless", duration(parts.group(2)))
+                : comparisonTexts.text("cycle", duration(parts.group(2)), Integer.valueOf(parts.group(1)));
     }
 }

@@ -18,7 +18,7 @@ import org.springframework.stereotype.Component;
 
 /** Applies the result of the council's vote to the model release and notifies the administrators. */
 @Component
-class VoteResults {
+class ReleaseVoteListener {
 
     private static final String LAPSED = "model-vote.lapsed";
 
@@ -26,7 +26,7 @@ class VoteResults {
     private final People people;
     private final InAppNotifications inAppNotifications;
 
-    VoteResults(ModelReleases releases, People people, InAppNotifications inAppNotifications) {
+    ReleaseVoteListener(ModelReleases releases, People people, InAppNotifications inAppNotifications) {
         this.releases = releases;
         this.people = people;
         this.inAppNotifications = inAppNotifications;

@@ -27,7 +27,7 @@ import tools.jackson.databind.node.ObjectNode;
  * with an optional limit.
  */
 @Component
-class RequestTemplate {
+class RequestProcessGenerator {
 
     private static final String AMOUNT = "amount";
     private static final String CURRENCY = "COP";
@@ -37,12 +37,12 @@ class RequestTemplate {
     private static final int COLUMN = 150;
 
     private final DraftTexts texts;
-    private final Performers performers;
+    private final AssigneeOptions assigneeOptions;
     private final ReviewLoop reviews;
 
-    RequestTemplate(DraftTexts texts, Performers performers, ReviewLoop reviews) {
+    RequestProcessGenerator(DraftTexts texts, AssigneeOptions assigneeOptions, ReviewLoop reviews) {
         this.texts = texts;
-        this.performers = performers;
+        this.assigneeOptions = assigneeOptions;
         this.reviews = reviews;
     }
 
@@ -56,14 +56,14 @@ class RequestTemplate {
         initial.putArray("starters").add("director").add("professional");
         return new GuidedChange.Prompt(
                 texts.editorForm("request")
-                        .withChoice("starters", performers.starters(locale))
-                        .withChoice("who", performers.options(file("request", new TreeMap<>()), locale)),
+                        .withChoice("starters", assigneeOptions.starters(locale))
+                        .withChoice("who", assigneeOptions.options(file("request", new TreeMap<>()), locale)),
                 initial);
     }
 
     /** Returns the new process in a draft that also has its forms and English texts. */
     DraftFile create(SortedMap<String, byte[]> own, ObjectNode answers) {
-        Wording name = Wording.of(answers, "name");
+        BilingualText name = BilingualText.of(answers, "name");
         DraftFile file = file(file("request", own).freeId("request-" + Identifiers.kebabCase(name.spanish())), own);
         FormBuilder startForm = FormBuilder.create(file.formNamed(file.freeId(file.id() + "-start")), name, Set.of());
         startForm.add(FieldType.TEXTAREA, "purpose", text("purpose"), true);
@@ -97,21 +97,21 @@ class RequestTemplate {
         return new DraftFile("bpmn/" + RequestModel.FOLDER + "/" + id + ".bpmn", own);
     }
 
-    private static ProcessGraph skeleton(String id, Wording name, JsonNode answers) {
+    private static ProcessGraph skeleton(String id, BilingualText name, JsonNode answers) {
         try {
             ModelXml model =
                     new ModelXml(new ClassPathResource("model-editor/new-request.xml").getContentAsByteArray());
             model.first("process").setAttribute("id", id);
             model.first("process").setAttribute("name", name.spanish());
             model.first("BPMNPlane").setAttribute("bpmnElement", id);
-            ChangeStarters.set(model, answers);
+            ChangeProcessStarters.set(model, answers);
             return new ProcessGraph(model, Map.of(id, name.english()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private Wording text(String key) {
+    private BilingualText text(String key) {
         return texts.wording("request." + key);
     }
 
@@ -149,7 +149,7 @@ class RequestTemplate {
             int top = MAIN_ROW - StepLayout.GATEWAY / 2;
             int above = MAIN_ROW - StepLayout.TASK_HEIGHT - StepLayout.GATEWAY / 2;
             canvas.drawEdge(
-                    graph.name(graph.connectOtherwise(split, join), Wording.NO),
+                    graph.name(graph.connectOtherwise(split, join), BilingualText.NO),
                     List.of(new Point(from, top), new Point(from, above), new Point(x, above), new Point(x, top)));
             return appended;
         }
@@ -172,8 +172,8 @@ class RequestTemplate {
             Element decision = append(graph.name(add("exclusiveGateway", "Gateway_DecisionOnVote"), text("voted")));
             Element refused = graph.name(add("endEvent", "EndEvent_NotApprovedByCouncil"), text("not-approved"));
             canvas.drawNode(refused, x, SECOND_ROW);
-            flows.add(graph.name(graph.connectOtherwise(decision, refused), Wording.NO));
-            condition = flow -> graph.setCondition(flow, RequestModel.APPROVED, Wording.YES);
+            flows.add(graph.name(graph.connectOtherwise(decision, refused), BilingualText.NO));
+            condition = flow -> graph.setCondition(flow, RequestModel.APPROVED, BilingualText.YES);
             return vote;
         }
 

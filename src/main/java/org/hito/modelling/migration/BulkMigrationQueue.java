@@ -21,13 +21,13 @@ import tools.jackson.databind.json.JsonMapper;
  * identified by the release that the initiatives leave.
  */
 @Component
-public class BulkQueue {
+public class BulkMigrationQueue {
 
     /** An item that waits, with the settings of its run. */
     record Job(
             UUID run,
             UUID initiative,
-            BulkItem.State state,
+            BulkMigrationItem.State state,
             List<MigrationChange> changes,
             int failures,
             UUID target,
@@ -43,12 +43,12 @@ public class BulkQueue {
     private final JdbcClient jdbc;
     private final JsonMapper json;
 
-    BulkQueue(JdbcClient jdbc, JsonMapper json) {
+    BulkMigrationQueue(JdbcClient jdbc, JsonMapper json) {
         this.jdbc = jdbc;
         this.json = json;
     }
 
-    public BulkProgress progress(UUID source) {
+    public BulkMigrationProgress progress(UUID source) {
         return RequestCache.read(new ProgressOf(source), () -> jdbc.sql(
                         """
                         SELECT count(*) FILTER (WHERE state = 'PENDING')::int AS pending, count(*) FILTER (WHERE state = 'READY')::int AS ready,
@@ -57,14 +57,14 @@ public class BulkQueue {
                         """
                                 + FROM + "WHERE r.source = ?")
                 .param(source)
-                .query(Rows.of(BulkProgress.class))
+                .query(Rows.of(BulkMigrationProgress.class))
                 .single());
     }
 
     /** Blocked initiatives first, then by name. */
-    public PageOf<BulkItem> items(UUID source, @Nullable String after, int limit) {
+    public PageOf<BulkMigrationItem> items(UUID source, @Nullable String after, int limit) {
         Cursor cursor = Cursor.parse(after, 3);
-        List<BulkItem> rows = jdbc.sql(
+        List<BulkMigrationItem> rows = jdbc.sql(
                         "SELECT i.initiative, n.name, i.state, i.changes" + FROM
                                 + """
                         JOIN initiative_view n ON n.id = i.initiative
@@ -77,7 +77,7 @@ public class BulkQueue {
                                 ? List.of("BLOCKED", "", "")
                                 : List.of(cursor.part(0), cursor.part(1), cursor.part(2)))
                 .param(limit + 1)
-                .query(Rows.of(BulkItem.class))
+                .query(Rows.of(BulkMigrationItem.class))
                 .list();
         return PageOf.cut(rows, limit, it -> Cursor.of(it.state(), it.name(), it.initiative()));
     }
@@ -115,7 +115,7 @@ public class BulkQueue {
     }
 
     /** False if another instance of Hito has finished the job. */
-    boolean finish(Job job, BulkItem.State state, List<MigrationChange> changes) {
+    boolean finish(Job job, BulkMigrationItem.State state, List<MigrationChange> changes) {
         return jdbc.sql(
                                 "UPDATE modelling_bulk_item SET state = ?, changes = ? WHERE run = ? AND initiative = ? AND state = ?")
                         .params(

@@ -7,7 +7,7 @@ import org.hito.workflow.migration.MigrationChange;
 
 /** One initiative in a bulk migration. */
 @Schema(name = "BulkItem")
-public record BulkItem(UUID initiative, String name, State state, List<MigrationChange> changes) {
+public record BulkMigrationItem(UUID initiative, String name, State state, List<MigrationChange> changes) {
 
     public enum State {
         /** Waits for its rehearsal. */

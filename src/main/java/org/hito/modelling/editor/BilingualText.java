@@ -9,24 +9,24 @@ import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
 
 /** A text in Spanish and English. The English one may be empty. */
-record Wording(String spanish, String english) {
+record BilingualText(String spanish, String english) {
 
-    static final Wording YES = new Wording("Sí", "Yes");
-    static final Wording NO = new Wording("No", "No");
+    static final BilingualText YES = new BilingualText("Sí", "Yes");
+    static final BilingualText NO = new BilingualText("No", "No");
 
-    static Wording same(String text) {
-        return new Wording(text, text);
+    static BilingualText same(String text) {
+        return new BilingualText(text, text);
     }
 
     /** The answers {@code key} and {@code keyEnglish} of one of the editor's forms. */
-    static Wording of(JsonNode answers, String key) {
-        return new Wording(
+    static BilingualText of(JsonNode answers, String key) {
+        return new BilingualText(
                 answers.path(key).asString(""), answers.path(key + "English").asString(""));
     }
 
     /** Adds a space and the number, as each language writes it. */
-    Wording followedBy(BigDecimal number) {
-        return new Wording(
+    BilingualText followedBy(BigDecimal number) {
+        return new BilingualText(
                 spanish + " " + format(number, Locale.forLanguageTag("es")),
                 english + " " + format(number, Locale.ENGLISH));
     }
@@ -36,12 +36,12 @@ record Wording(String spanish, String english) {
     }
 
     /** Pairs the lines of both languages. Blank and repeated lines do not count. */
-    List<Wording> lines() {
+    List<BilingualText> lines() {
         List<String> originals = lines(spanish);
         List<String> translations = lines(english);
         return IntStream.range(0, originals.size())
                 .filter(i -> originals.indexOf(originals.get(i)) == i)
-                .mapToObj(i -> new Wording(originals.get(i), i < translations.size() ? translations.get(i) : ""))
+                .mapToObj(i -> new BilingualText(originals.get(i), i < translations.size() ? translations.get(i) : ""))
                 .toList();
     }
 

@@ -18,17 +18,17 @@ import org.springframework.transaction.support.TransactionTemplate;
  * transaction, so a crash neither loses nor repeats one.
  */
 @Component
-class BulkWorker {
+class BulkMigrationWorker {
 
-    private static final Logger LOG = LoggerFactory.getLogger(BulkWorker.class);
+    private static final Logger LOG = LoggerFactory.getLogger(BulkMigrationWorker.class);
     private static final int RETRIES = 2;
 
-    private final BulkQueue queue;
+    private final BulkMigrationQueue queue;
     private final Migrations migrations;
     private final CurrentUser currentUser;
     private final TransactionTemplate transaction;
 
-    BulkWorker(BulkQueue queue, Migrations migrations, CurrentUser currentUser, TransactionTemplate transaction) {
+    BulkMigrationWorker(BulkMigrationQueue queue, Migrations migrations, CurrentUser currentUser, TransactionTemplate transaction) {
         this.queue = queue;
         this.migrations = migrations;
         this.currentUser = currentUser;
@@ -42,12 +42,12 @@ class BulkWorker {
         }
     }
 
-    private void attempt(BulkQueue.Job job) {
+    private void attempt(BulkMigrationQueue.Job job) {
         LocaleContextHolder.setLocale(Locale.forLanguageTag(job.language()));
         try {
             currentUser.as(
                     ActingUser.person(job.person()),
-                    () -> job.state() == BulkItem.State.PENDING ? rehearse(job) : migrate(job));
+                    () -> job.state() == BulkMigrationItem.State.PENDING ? rehearse(job) : migrate(job));
         } catch (ProblemException obstacle) {
             block(job, obstacle);
         } catch (RuntimeException failure) {
@@ -62,14 +62,14 @@ class BulkWorker {
         }
     }
 
-    private boolean rehearse(BulkQueue.Job job) {
+    private boolean rehearse(BulkMigrationQueue.Job job) {
         MigrationReport report = migrations.rehearse(job.initiative(), job.target());
-        return queue.finish(job, report.possible() ? BulkItem.State.READY : BulkItem.State.BLOCKED, report.changes());
+        return queue.finish(job, report.possible() ? BulkMigrationItem.State.READY : BulkMigrationItem.State.BLOCKED, report.changes());
     }
 
-    private boolean migrate(BulkQueue.Job job) {
+    private boolean migrate(BulkMigrationQueue.Job job) {
         return Objects.requireNonNull(transaction.execute(status -> {
-            boolean claimed = queue.finish(job, BulkItem.State.MIGRATED, job.changes());
+            boolean claimed = queue.finish(job, BulkMigrationItem.State.MIGRATED, job.changes());
             if (claimed) {
                 migrations.migrate(
                         job.initiative(),
@@ -82,7 +82,7 @@ class BulkWorker {
         }));
     }
 
-    private void block(BulkQueue.Job job, ProblemException obstacle) {
-        queue.finish(job, BulkItem.State.BLOCKED, migrations.blocked(obstacle).changes());
+    private void block(BulkMigrationQueue.Job job, ProblemException obstacle) {
+        queue.finish(job, BulkMigrationItem.State.BLOCKED, migrations.blocked(obstacle).changes());
     }
 }

@@ -17,7 +17,7 @@ import org.w3c.dom.Element;
 
 /** Builds the process editor's options for who does a task: roles, the chamber's own groups, or one person. */
 @Component
-class Performers {
+class AssigneeOptions {
 
     /** Marks a username. Any other value is a list of candidate groups. */
     static final String PERSON = "@";
@@ -27,7 +27,7 @@ class Performers {
     private final Assignees assignees;
     private final MessageSource messages;
 
-    Performers(Assignees assignees, MessageSource messages) {
+    AssigneeOptions(Assignees assignees, MessageSource messages) {
         this.assignees = assignees;
         this.messages = messages;
     }
@@ -72,13 +72,13 @@ class Performers {
     }
 
     /** Model files are never erased, so a lane does not carry a person's name. */
-    Wording laneName(String who) {
+    BilingualText laneName(String who) {
         String key = who.startsWith(PERSON) ? "named-person" : who;
         return assignees.groups().stream()
                 .filter(it -> it.value().equals(who))
                 .findFirst()
-                .map(it -> Wording.same(it.label()))
-                .orElseGet(() -> new Wording(text(key, Locale.forLanguageTag("es")), text(key, Locale.ENGLISH)));
+                .map(it -> BilingualText.same(it.label()))
+                .orElseGet(() -> new BilingualText(text(key, Locale.forLanguageTag("es")), text(key, Locale.ENGLISH)));
     }
 
     static String of(Element task) {

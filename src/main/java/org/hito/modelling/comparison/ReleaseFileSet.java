@@ -21,7 +21,7 @@ import tools.jackson.core.JacksonException;
  * One side of a comparison of model releases: all files of a release, including those shipped with Hito, and the localised
  * texts that describe them.
  */
-record FileSet(Map<String, byte[]> files, Wording wording) {
+record ReleaseFileSet(Map<String, byte[]> files, ComparisonTexts wording) {
 
     private static final Pattern COMPARED = Pattern.compile(".*\\.(bpmn|dmn|form|properties)");
 
@@ -30,7 +30,7 @@ record FileSet(Map<String, byte[]> files, Wording wording) {
     }
 
     /** One entry for each file that differs, in the order of the paths. */
-    List<FileChanges> changesSince(FileSet base) {
+    List<FileChanges> changesSince(ReleaseFileSet base) {
         return Stream.concat(base.files.keySet().stream(), files.keySet().stream())
                 .distinct()
                 .filter(COMPARED.asMatchPredicate())
@@ -40,7 +40,7 @@ record FileSet(Map<String, byte[]> files, Wording wording) {
                 .toList();
     }
 
-    private FileChanges changesSince(FileSet base, String file) {
+    private FileChanges changesSince(ReleaseFileSet base, String file) {
         Outline before = ifReadable(() -> base.outline(file)).orElse(Outline.EMPTY);
         Outline after = ifReadable(() -> outline(file)).orElse(null);
         if (after == null) {
@@ -90,11 +90,11 @@ record FileSet(Map<String, byte[]> files, Wording wording) {
     }
 
     private Outline translations(String file, byte[] content) {
-        List<Part> parts = new ArrayList<>();
+        List<OutlineElement> parts = new ArrayList<>();
         TranslationFile.parse(content).forEach((key, text) -> {
-            Part part = new Part(key, wording.text("kind.translation"), wording.quote(text));
-            part.put("translation", wording.label("text"), text, text);
-            parts.add(part);
+            OutlineElement outlineElement = new OutlineElement(key, wording.text("kind.translation"), wording.quote(text));
+            outlineElement.put("translation", wording.label("text"), text, text);
+            parts.add(outlineElement);
         });
         return new Outline(wording.textOr("translations." + ModelFiles.id(file), file), parts, List.of());
     }

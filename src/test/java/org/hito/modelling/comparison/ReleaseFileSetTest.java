@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.support.ResourceBundleMessageSource;
 
-class FileSetTest {
+class ReleaseFileSetTest {
 
     private static final String PROCESS = "bpmn/creation/permit.bpmn";
     private static final String FORM = "forms/creation/apply.form";
@@ -160,9 +160,9 @@ class FileSetTest {
 
     @Test
     void describesEveryShippedFileInSpanish() {
-        Wording spanish = wording(Locale.forLanguageTag("es"));
-        FileSet shipped = new FileSet(ShippedModels.files(), spanish);
-        FileSet nothing = new FileSet(Map.of(), spanish);
+        ComparisonTexts spanish = wording(Locale.forLanguageTag("es"));
+        ReleaseFileSet shipped = new ReleaseFileSet(ShippedModels.files(), spanish);
+        ReleaseFileSet nothing = new ReleaseFileSet(Map.of(), spanish);
 
         assertThat(shipped.changesSince(nothing))
                 .extracting(FileChanges::status)
@@ -180,18 +180,18 @@ class FileSetTest {
         return changes.get(0);
     }
 
-    private static FileSet files(UnaryOperator<String> edit) {
+    private static ReleaseFileSet files(UnaryOperator<String> edit) {
         Map<String, byte[]> files = new HashMap<>();
         FILES.forEach((name, text) -> files.put(name, edit.apply(text).getBytes(UTF_8)));
-        return new FileSet(files, wording(Locale.ENGLISH));
+        return new ReleaseFileSet(files, wording(Locale.ENGLISH));
     }
 
-    static Wording wording(Locale language) {
+    static ComparisonTexts wording(Locale language) {
         ResourceBundleMessageSource messages = new ResourceBundleMessageSource();
         messages.setBasenames("i18n/modelling", "i18n/assurance");
         messages.setDefaultEncoding(UTF_8.name());
         messages.setFallbackToSystemLocale(false);
-        return new Wording(messages, language, key -> null, key -> key);
+        return new ComparisonTexts(messages, language, key -> null, key -> key);
     }
 
     static List<String> lines(FileChanges file) {
