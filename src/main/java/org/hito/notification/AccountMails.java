@@ -39,13 +39,13 @@ class AccountMails implements AccountMail {
             NotificationPreferences notificationPreferences,
             People people,
             Clock clock,
-            ObjectProvider<MailTransport> door) {
+            ObjectProvider<MailTransport> transport) {
         this.mails = mails;
         this.mailRenderer = mailRenderer;
         this.notificationPreferences = notificationPreferences;
         this.people = people;
         this.clock = clock;
-        this.somewhere = door.getIfAvailable() != null;
+        this.somewhere = transport.getIfAvailable() != null;
     }
 
     @Override
@@ -66,7 +66,7 @@ class AccountMails implements AccountMail {
 
     @Override
     @Transactional(propagation = Propagation.MANDATORY)
-    public void write(UUID to, @Nullable Locale language, String words, Map<String, String> facts, String path) {
+    public void write(UUID to, @Nullable Locale language, String messageKey, Map<String, String> facts, String path) {
         Addressee reader = people.addressees(List.of(to)).get(to);
         if (reader == null) {
             throw new IllegalStateException("Person " + to + " has no address");
@@ -79,7 +79,7 @@ class AccountMails implements AccountMail {
                 .getOrDefault(to, NotificationPreference.NONE)
                 .language();
         Instant now = clock.instant();
-        NotificationContent notificationContent = new NotificationContent(Set.of(), words, facts, path, null);
+        NotificationContent notificationContent = new NotificationContent(Set.of(), messageKey, facts, path, null);
         mails.add(
                 UUID.randomUUID(),
                 to,

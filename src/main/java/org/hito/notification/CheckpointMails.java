@@ -33,13 +33,13 @@ class CheckpointMails {
             MailRenderer mailRenderer,
             CommunityCalendar calendar,
             Clock clock,
-            ObjectProvider<MailTransport> door,
+            ObjectProvider<MailTransport> transport,
             @Value("${hito.checkpoints.copies:}") List<String> places) {
         this.mails = mails;
         this.mailRenderer = mailRenderer;
         this.calendar = calendar;
         this.clock = clock;
-        this.somewhere = door.getIfAvailable() != null;
+        this.somewhere = transport.getIfAvailable() != null;
         this.addresses = places.stream()
                 .map(String::strip)
                 .filter(CheckpointMade::isMail)

@@ -29,12 +29,12 @@ class ContactMails implements ContactMail {
             MailRenderer mailRenderer,
             ConsentLinks consents,
             Clock clock,
-            ObjectProvider<MailTransport> door) {
+            ObjectProvider<MailTransport> transport) {
         this.mails = mails;
         this.mailRenderer = mailRenderer;
         this.consents = consents;
         this.clock = clock;
-        this.somewhere = door.getIfAvailable() != null;
+        this.somewhere = transport.getIfAvailable() != null;
     }
 
     @Override
@@ -44,12 +44,12 @@ class ContactMails implements ContactMail {
 
     @Override
     @Transactional(propagation = Propagation.MANDATORY)
-    public void write(Contact to, String words, Map<String, String> facts, String path) {
+    public void write(Contact to, String messageKey, Map<String, String> facts, String path) {
         if (to.person() == null) {
             throw new IllegalStateException("Contact " + to.id() + " may not be written to");
         }
         Instant now = clock.instant();
-        NotificationContent notificationContent = new NotificationContent(Set.of(), words, facts, path, null);
+        NotificationContent notificationContent = new NotificationContent(Set.of(), messageKey, facts, path, null);
         mails.addForContact(
                 UUID.randomUUID(),
                 to.id(),

@@ -79,8 +79,8 @@ class DailyDigests {
         occasions.stream()
                 .filter(it -> reader.isPresent() && notificationPreference.of(it.kind()) != Frequency.NEVER)
                 .forEach(it -> MailRenderer.withLocale(language, () -> notificationKinds.content(it))
-                        .filter(told -> told.readers().contains(person))
-                        .ifPresent(told -> news.put(it.id(), told)));
+                        .filter(content -> content.readers().contains(person))
+                        .ifPresent(content -> news.put(it.id(), content)));
         UUID mail = UUID.randomUUID();
         if (!news.isEmpty()) {
             MailRenderer.RenderedMail renderedMail =

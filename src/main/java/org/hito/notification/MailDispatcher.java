@@ -33,7 +33,7 @@ class MailDispatcher {
     private final MailRecipients readers;
     private final MailNotificationTable notifications;
     private final NotificationKinds notificationKinds;
-    private final Optional<MailTransport> door;
+    private final Optional<MailTransport> transport;
     private final Clock clock;
     private final MessageHold hold;
     private volatile boolean serverAway;
@@ -43,14 +43,14 @@ class MailDispatcher {
             MailRecipients readers,
             MailNotificationTable notifications,
             NotificationKinds notificationKinds,
-            ObjectProvider<MailTransport> door,
+            ObjectProvider<MailTransport> transport,
             Clock clock,
             MessageHold hold) {
         this.mails = mails;
         this.readers = readers;
         this.notifications = notifications;
         this.notificationKinds = notificationKinds;
-        this.door = Optional.ofNullable(door.getIfAvailable());
+        this.transport = Optional.ofNullable(transport.getIfAvailable());
         this.clock = clock;
         this.hold = hold;
     }
@@ -60,7 +60,7 @@ class MailDispatcher {
         if (hold.isActive()) {
             return;
         }
-        door.ifPresent(open -> {
+        transport.ifPresent(open -> {
             boolean on = true;
             while (on) {
                 Optional<Mail> mail = mails.claim(now(), now().plus(CLAIM));

@@ -40,7 +40,7 @@ class MailJob {
             MailDispatcher mailDispatcher,
             MailCleanup mailCleanup,
             NotificationSettings settings,
-            ObjectProvider<MailTransport> door,
+            ObjectProvider<MailTransport> transport,
             Clock clock) {
         this.outboxProcessor = outboxProcessor;
         this.notificationKinds = notificationKinds;
@@ -48,7 +48,7 @@ class MailJob {
         this.mailDispatcher = mailDispatcher;
         this.mailCleanup = mailCleanup;
         this.settings = settings;
-        this.somewhere = door.getIfAvailable() != null;
+        this.somewhere = transport.getIfAvailable() != null;
         this.clock = clock;
     }
 

@@ -237,8 +237,8 @@ class MailRenderer {
 
     private Part part(NotificationContent notificationContent) {
         List<Fact> facts = new ArrayList<>();
-        Set<Map.Entry<String, String>> told = notificationContent.facts().entrySet();
-        told.forEach(it -> {
+        Set<Map.Entry<String, String>> factEntries = notificationContent.facts().entrySet();
+        factEntries.forEach(it -> {
             String label =
                     texts.getMessage("notification.fact." + it.getKey(), null, null, LocaleContextHolder.getLocale());
             if (label != null) {

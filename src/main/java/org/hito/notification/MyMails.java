@@ -23,10 +23,10 @@ public class MyMails {
     private final CurrentUser currentUser;
     private final boolean demonstration;
 
-    MyMails(MailTable mails, CurrentUser currentUser, ObjectProvider<MailTransport> door) {
+    MyMails(MailTable mails, CurrentUser currentUser, ObjectProvider<MailTransport> transport) {
         this.mails = mails;
         this.currentUser = currentUser;
-        this.demonstration = door.stream().anyMatch(MailTransport::displaysOnly);
+        this.demonstration = transport.stream().anyMatch(MailTransport::displaysOnly);
     }
 
     /**

@@ -34,8 +34,8 @@ public record NotificationContent(
         this(readers, words, facts, path, calendar, null);
     }
 
-    public static NotificationContent of(Set<UUID> readers, String words, String path) {
-        return new NotificationContent(readers, words, Map.of(), path, null);
+    public static NotificationContent of(Set<UUID> readers, String messageKey, String path) {
+        return new NotificationContent(readers, messageKey, Map.of(), path, null);
     }
 
     public NotificationContent with(String fact, @Nullable String value) {

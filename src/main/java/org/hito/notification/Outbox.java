@@ -30,11 +30,11 @@ public class Outbox {
     private final boolean somewhere;
     private volatile boolean ready;
 
-    Outbox(OutboxTable table, CurrentUser currentUser, Clock clock, ObjectProvider<MailTransport> door) {
+    Outbox(OutboxTable table, CurrentUser currentUser, Clock clock, ObjectProvider<MailTransport> transport) {
         this.table = table;
         this.currentUser = currentUser;
         this.clock = clock;
-        this.somewhere = door.getIfAvailable() != null;
+        this.somewhere = transport.getIfAvailable() != null;
     }
 
     @EventListener
@@ -51,8 +51,8 @@ public class Outbox {
     void put(NotificationKind kind, String subject, Map<String, String> facts, @Nullable String once) {
         if (somewhere && ready) {
             Instant now = clock.instant();
-            UUID actor = currentUser.get().person();
-            take(new PendingEvent(new OutboxEvent(UUID.randomUUID(), kind.name(), subject, facts, actor, now), once));
+            UUID actingUser = currentUser.get().person();
+            take(new PendingEvent(new OutboxEvent(UUID.randomUUID(), kind.name(), subject, facts, actingUser, now), once));
         }
     }
 

@@ -142,20 +142,20 @@ class OutboxProcessor {
         }
         Locale language = notificationPreference.language();
         Map<OutboxEvent, NotificationContent> news = new LinkedHashMap<>();
-        atOnce.forEach(it -> inLanguage(language, it, spanish).ifPresent(told -> news.put(it, told)));
+        atOnce.forEach(it -> inLanguage(language, it, spanish).ifPresent(notified -> news.put(it, notified)));
         if (news.isEmpty()) {
             return;
         }
-        List<OutboxEvent> told = List.copyOf(news.keySet());
+        List<OutboxEvent> notified = List.copyOf(news.keySet());
         mails.add(
                 mail,
                 reader.id(),
-                told.size() == 1 ? told.get(0).kind() : Mail.SEVERAL,
+                notified.size() == 1 ? notified.get(0).kind() : Mail.SEVERAL,
                 language.getLanguage(),
                 mailRenderer.immediate(reader, language, List.copyOf(news.values())),
-                told.get(told.size() - 1).at(),
+                notified.get(notified.size() - 1).at(),
                 now);
-        told.forEach(it -> notifications.add(it.id(), reader.id(), mail, now));
+        notified.forEach(it -> notifications.add(it.id(), reader.id(), mail, now));
     }
 
     /** Builds the content again only if the recipient has another language. Empty if the event is no longer relevant. */

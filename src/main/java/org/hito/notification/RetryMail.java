@@ -23,15 +23,15 @@ import org.hito.platform.StateConflict;
         api = "POST /api/mail-queue/mails/{id:uuid}/retry",
         operation = "mailQueue_retry",
         notice = "notification.queue.retried")
-class RetryMail implements ButtonCommand<UUID, MailQueue.QueuedMail>, SubjectLoader<UUID> {
+class RetryMail implements ButtonCommand<UUID, MailQueueMonitor.QueuedMail>, SubjectLoader<UUID> {
 
-    private final MailQueue queue;
+    private final MailQueueMonitor queue;
     private final MailTable mails;
     private final People people;
     private final AuditLog auditLog;
     private final Clock clock;
 
-    RetryMail(MailQueue queue, MailTable mails, People people, AuditLog auditLog, Clock clock) {
+    RetryMail(MailQueueMonitor queue, MailTable mails, People people, AuditLog auditLog, Clock clock) {
         this.queue = queue;
         this.mails = mails;
         this.people = people;
@@ -55,7 +55,7 @@ class RetryMail implements ButtonCommand<UUID, MailQueue.QueuedMail>, SubjectLoa
     }
 
     @Override
-    public MailQueue.QueuedMail execute(UUID id) {
+    public MailQueueMonitor.QueuedMail execute(UUID id) {
         Mail mail = mails.find(id).orElseThrow(() -> new NotFound("problem.mail-not-found"));
         if (mail.state() == Mail.State.SENT) {
             throw StateConflict.harmless("problem.mail-sent");

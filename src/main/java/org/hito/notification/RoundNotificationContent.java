@@ -54,10 +54,10 @@ class RoundNotificationContent {
         return initiative == null || initiatives.get(initiative).atWork();
     }
 
-    NotificationContent of(Round round, Set<UUID> readers, String words) {
+    NotificationContent of(Round round, Set<UUID> readers, String messageKey) {
         Item item = round.item();
         UUID initiative = item.initiative();
-        return NotificationContent.of(readers, words, "/rounds/" + round.id())
+        return NotificationContent.of(readers, messageKey, "/rounds/" + round.id())
                 .with("item", titles.say(item.title()))
                 .with(
                         "initiative",

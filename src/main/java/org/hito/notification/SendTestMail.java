@@ -46,7 +46,7 @@ public class SendTestMail implements InputCommand<None, SendTestMail.TestMailReq
     private static final String KIND = "TEST";
     private static final int LONGEST_ADDRESS = 254;
 
-    private final @Nullable MailTransport door;
+    private final @Nullable MailTransport transport;
     private final MailRenderer mailRenderer;
     private final People people;
     private final MessageFormatter messageFormatter;
@@ -56,7 +56,7 @@ public class SendTestMail implements InputCommand<None, SendTestMail.TestMailReq
     private final MessageHold hold;
 
     SendTestMail(
-            ObjectProvider<MailTransport> door,
+            ObjectProvider<MailTransport> transport,
             MailRenderer mailRenderer,
             People people,
             MessageFormatter messageFormatter,
@@ -64,7 +64,7 @@ public class SendTestMail implements InputCommand<None, SendTestMail.TestMailReq
             TransactionTemplate transaction,
             Clock clock,
             MessageHold hold) {
-        this.door = door.getIfAvailable();
+        this.transport = transport.getIfAvailable();
         this.mailRenderer = mailRenderer;
         this.people = people;
         this.messageFormatter = messageFormatter;
@@ -113,12 +113,12 @@ public class SendTestMail implements InputCommand<None, SendTestMail.TestMailReq
     }
 
     private TestMailResult send(PersonView administrator, String address) {
-        if (door == null || door.displaysOnly()) {
+        if (transport == null || transport.displaysOnly()) {
             return failed(FailureReason.NO_SERVER, null);
         }
         Mail mail = mail(administrator, address);
         try {
-            door.send(mail, new Addressee(mail.id(), address, address), List.of());
+            transport.send(mail, new Addressee(mail.id(), address, address), List.of());
             return new TestMailResult(
                     true, null, messageFormatter.format("notification.test.sent", Map.of("to", address)), null);
         } catch (SendFailed failure) {

@@ -162,22 +162,22 @@ class SessionConvenedNotification implements NotificationKind {
     }
 
     private List<String> titles(Session session) {
-        Map<UUID, Item> asked = items
+        Map<UUID, Item> itemsById = items
                 .all(session.agenda().stream().map(AgendaPoint::item).toList())
                 .stream()
                 .collect(Collectors.toMap(Item::id, Function.identity()));
         return session.agenda().stream()
                 .filter(it -> it.status() != AgendaStatus.LEFT_OUT)
-                .map(it -> it.place() + ". " + agendaLine(titles.say(it.title()), asked.get(it.item())))
+                .map(it -> it.place() + ". " + agendaLine(titles.say(it.title()), itemsById.get(it.item())))
                 .toList();
     }
 
     /** The matter's title, with the candidates if it is an election. */
     private String agendaLine(String title, @Nullable Item item) {
-        String told = item != null && item.secret()
+        String line = item != null && item.secret()
                 ? texts.getMessage("council.secret.title", new Object[] {title}, LocaleContextHolder.getLocale())
                 : title;
-        return item == null || item.options().isEmpty() ? told : told + ": " + String.join(", ", item.options());
+        return item == null || item.options().isEmpty() ? line : line + ": " + String.join(", ", item.options());
     }
 
     private Set<UUID> members(Session session, Body body) {

@@ -29,7 +29,7 @@ class SignedMinutesNotification implements NotificationKind {
 
     private final Outbox outbox;
     private final MinutesList list;
-    private final MinutesPdf paper;
+    private final MinutesPdf minutesPdf;
     private final MinutesExtracts extracts;
     private final DraftReaders members;
     private final RecipientResolver recipientResolver;
@@ -39,7 +39,7 @@ class SignedMinutesNotification implements NotificationKind {
     SignedMinutesNotification(
             Outbox outbox,
             MinutesList list,
-            MinutesPdf paper,
+            MinutesPdf minutesPdf,
             MinutesExtracts extracts,
             DraftReaders members,
             RecipientResolver recipientResolver,
@@ -47,7 +47,7 @@ class SignedMinutesNotification implements NotificationKind {
             Initiatives initiatives) {
         this.outbox = outbox;
         this.list = list;
-        this.paper = paper;
+        this.minutesPdf = minutesPdf;
         this.extracts = extracts;
         this.members = members;
         this.recipientResolver = recipientResolver;
@@ -85,7 +85,7 @@ class SignedMinutesNotification implements NotificationKind {
                 .filter(it -> news(it, outboxEvent).readers().contains(recipient))
                 .map(minutes -> initiative(outboxEvent)
                         .map(it -> extracts.print(minutes, it, OFFICIAL_LANGUAGE))
-                        .orElseGet(() -> paper.file(minutes, OFFICIAL_LANGUAGE)))
+                        .orElseGet(() -> minutesPdf.file(minutes, OFFICIAL_LANGUAGE)))
                 .map(it -> List.of(new Attachment(it.name(), it.content())))
                 .orElse(List.of());
     }

@@ -106,12 +106,12 @@ class SmtpMailTransport implements MailTransport {
      * parts.
      */
     private static MimeMultipart content(Mail mail, List<Attachment> attachments) throws MessagingException {
-        MimeMultipart words = new MimeMultipart("alternative", text(mail.plain(), "plain"), text(mail.html(), "html"));
+        MimeMultipart alternatives = new MimeMultipart("alternative", text(mail.plain(), "plain"), text(mail.html(), "html"));
         List<String> files = mail.calendar() == null ? List.of() : CalendarFile.split(mail.calendar());
-        MimeMultipart content = words;
+        MimeMultipart content = alternatives;
         if (files.size() > 1 || !attachments.isEmpty()) {
             MimeBodyPart letter = new MimeBodyPart();
-            letter.setContent(words);
+            letter.setContent(alternatives);
             content = new MimeMultipart("mixed", letter);
         }
         for (String file : files) {

@@ -104,9 +104,9 @@ class TaskNotification implements NotificationKind {
     private NotificationContent told(OutboxEvent outboxEvent) {
         Set<UUID> wanted =
                 recipientResolver.of(List.of(outboxEvent.fact("audience").split(" ")));
-        String words = wanted.size() == 1 ? "notification.task.yours" : "notification.task.shared";
+        String messageKey = wanted.size() == 1 ? "notification.task.yours" : "notification.task.shared";
         String initiative = outboxEvent.facts().get("initiative");
-        return NotificationContent.of(wanted, words, "/tasks/" + outboxEvent.subject())
+        return NotificationContent.of(wanted, messageKey, "/tasks/" + outboxEvent.subject())
                 .with(
                         "task",
                         models.label(

@@ -48,7 +48,7 @@ record OAuth2Settings(
             URI uri = URI.create(tokenUri);
             return uri.getHost() != null
                     && ("https".equalsIgnoreCase(uri.getScheme())
-                            || ("http".equalsIgnoreCase(uri.getScheme()) && Loopback.is(uri.getHost())));
+                            || ("http".equalsIgnoreCase(uri.getScheme()) && LoopbackHosts.is(uri.getHost())));
         } catch (IllegalArgumentException malformed) {
             return false;
         }

@@ -40,7 +40,7 @@ final class SmtpDefaults {
         if (port == IMPLICIT_TLS_PORT) {
             all.putIfAbsent(prefix + "ssl.enable", "true");
         }
-        boolean loopback = Loopback.is(host);
+        boolean loopback = LoopbackHosts.is(host);
         if (loopback && protocol.equals("smtp") && !configuresTls(all, prefix)) {
             // A local server's certificate is self-signed or made for its public name. Checking it protects nothing,
             // because the same server may be used without TLS.

@@ -11,7 +11,7 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
 import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
-import org.hito.notification.smtp.SmtpReplies.Command;
+import org.hito.notification.smtp.SmtpErrorClassifier.Command;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -95,12 +95,12 @@ public final class SmtpSender {
         for (Throwable cause : causes(failure).toList()) {
             String reply = String.valueOf(cause.getMessage());
             if (cause instanceof SMTPAddressFailedException recipient) {
-                return SmtpReplies.reason(Command.RCPT_TO, recipient.getReturnCode(), reply);
+                return SmtpErrorClassifier.reason(Command.RCPT_TO, recipient.getReturnCode(), reply);
             }
             if (cause instanceof SMTPSendFailedException other) {
                 Command command =
                         String.valueOf(other.getCommand()).startsWith("MAIL FROM") ? Command.MAIL_FROM : Command.DATA;
-                return SmtpReplies.reason(command, other.getReturnCode(), reply);
+                return SmtpErrorClassifier.reason(command, other.getReturnCode(), reply);
             }
         }
         return FailureReason.DEFERRED;

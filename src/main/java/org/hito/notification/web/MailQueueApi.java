@@ -3,7 +3,7 @@ package org.hito.notification.web;
 import io.swagger.v3.oas.annotations.Operation;
 import java.util.Arrays;
 import org.hito.notification.Mail;
-import org.hito.notification.MailQueue;
+import org.hito.notification.MailQueueMonitor;
 import org.hito.platform.BadInput;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
@@ -18,21 +18,21 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/mail-queue")
 class MailQueueApi {
 
-    private final MailQueue queue;
+    private final MailQueueMonitor queue;
 
-    MailQueueApi(MailQueue queue) {
+    MailQueueApi(MailQueueMonitor queue) {
         this.queue = queue;
     }
 
     @GetMapping
     @Operation(summary = "Read the status of the mail queue")
-    MailQueue.MailQueueStatus standing() {
+    MailQueueMonitor.MailQueueStatus standing() {
         return queue.status();
     }
 
     @GetMapping("/mails")
     @Operation(summary = "List the mails in the queue")
-    PageOf<MailQueue.QueuedMail> mails(
+    PageOf<MailQueueMonitor.QueuedMail> mails(
             @RequestParam @Nullable String state,
             @RequestParam @Nullable String after,
             @RequestParam @Nullable Integer limit) {

@@ -6,7 +6,7 @@ import org.hito.command.Commands;
 import org.hito.command.None;
 import org.hito.command.Target;
 import org.hito.notification.Mail;
-import org.hito.notification.MailQueue;
+import org.hito.notification.MailQueueMonitor;
 import org.hito.notification.SendTestMail;
 import org.hito.platform.BadInput;
 import org.hito.platform.PageLimit;
@@ -28,12 +28,12 @@ class MailQueuePages {
     private static final String PAGE = "redirect:/mail-queue";
     private static final String TEST_TO = "testTo";
 
-    private final MailQueue queue;
+    private final MailQueueMonitor queue;
     private final SendTestMail testMail;
     private final MessageFormatter messageFormatter;
     private final Commands commands;
 
-    MailQueuePages(MailQueue queue, SendTestMail testMail, MessageFormatter messageFormatter, Commands commands) {
+    MailQueuePages(MailQueueMonitor queue, SendTestMail testMail, MessageFormatter messageFormatter, Commands commands) {
         this.queue = queue;
         this.testMail = testMail;
         this.messageFormatter = messageFormatter;
@@ -42,10 +42,10 @@ class MailQueuePages {
 
     @GetMapping
     String show(@RequestParam @Nullable String state, @RequestParam @Nullable String after, Model model) {
-        Mail.State asked = MailQueueApi.state(state);
+        Mail.State requestedState = MailQueueApi.state(state);
         model.addAttribute("standing", queue.status());
-        model.addAttribute("page", queue.page(asked, after, PageLimit.DEFAULT));
-        model.addAttribute("state", asked);
+        model.addAttribute("page", queue.page(requestedState, after, PageLimit.DEFAULT));
+        model.addAttribute("state", requestedState);
         model.addAttribute("states", List.of(Mail.State.values()));
         boolean administrator = commands.permits(SendTestMail.class, None.NONE);
         model.addAttribute("administrator", administrator);

@@ -22,25 +22,25 @@ import org.springframework.stereotype.Component;
 
 /** Reports the state of the mail queue to administrators and auditors. It never exposes a mail's content. */
 @Component
-public class MailQueue implements MeterBinder {
+public class MailQueueMonitor implements MeterBinder {
 
     private final JdbcClient jdbc;
     private final MailTable mails;
     private final People people;
     private final NotificationSettings settings;
-    private final @Nullable MailTransport door;
+    private final @Nullable MailTransport transport;
 
-    MailQueue(
+    MailQueueMonitor(
             JdbcClient jdbc,
             MailTable mails,
             People people,
             NotificationSettings settings,
-            ObjectProvider<MailTransport> door) {
+            ObjectProvider<MailTransport> transport) {
         this.jdbc = jdbc;
         this.mails = mails;
         this.people = people;
         this.settings = settings;
-        this.door = door.getIfAvailable();
+        this.transport = transport.getIfAvailable();
     }
 
     /**
@@ -100,7 +100,7 @@ public class MailQueue implements MeterBinder {
                         FROM notification_mail
                         """)
                 .query((row, n) -> new MailQueueStatus(
-                        door == null ? null : door.name(),
+                        transport == null ? null : transport.name(),
                         settings.from(),
                         settings.publicUrl(),
                         row.getInt("waiting"),

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
  * with 5xx codes at any command, so the code alone does not show that a mail is undeliverable. The enhanced status code (RFC
  * 3463) and the text decide.
  */
-final class SmtpReplies {
+final class SmtpErrorClassifier {
 
     /** The command that the server replied to. */
     enum Command {
@@ -45,7 +45,7 @@ final class SmtpReplies {
             "client host .*(rejected|blocked)",
             "address is not verified");
 
-    private SmtpReplies() {}
+    private SmtpErrorClassifier() {}
 
     /** @param reply the whole reply, beginning with its code */
     static FailureReason reason(Command command, int code, String reply) {

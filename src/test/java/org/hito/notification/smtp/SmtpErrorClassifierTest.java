@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Locale;
 import java.util.ResourceBundle;
-import org.hito.notification.smtp.SmtpReplies.Command;
+import org.hito.notification.smtp.SmtpErrorClassifier.Command;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-class SmtpRepliesTest {
+class SmtpErrorClassifierTest {
 
     @ParameterizedTest
     @CsvSource(
@@ -51,7 +51,7 @@ class SmtpRepliesTest {
                     DATA      | MESSAGE_REJECTED   | 554 5.2.0 STOREDRV.Submission.Exception:InvalidRecipientsException
                     """)
     void aReplyConcernsTheSenderTheRecipientOrTheMessage(Command command, FailureReason reason, String reply) {
-        assertThat(SmtpReplies.reason(command, Integer.parseInt(reply.substring(0, 3)), reply))
+        assertThat(SmtpErrorClassifier.reason(command, Integer.parseInt(reply.substring(0, 3)), reply))
                 .isEqualTo(reason);
     }
 
