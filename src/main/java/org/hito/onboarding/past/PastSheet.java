@@ -1,9 +1,9 @@
 package org.hito.onboarding.past;
 
-import static org.hito.onboarding.past.PastColumn.choice;
-import static org.hito.onboarding.past.PastColumn.date;
-import static org.hito.onboarding.past.PastColumn.number;
-import static org.hito.onboarding.past.PastColumn.text;
+import static org.hito.onboarding.past.HistoricalSheetColumn.choice;
+import static org.hito.onboarding.past.HistoricalSheetColumn.date;
+import static org.hito.onboarding.past.HistoricalSheetColumn.number;
+import static org.hito.onboarding.past.HistoricalSheetColumn.text;
 
 import java.util.List;
 import java.util.Locale;
@@ -94,9 +94,9 @@ public enum PastSheet {
             text("signed", 30));
 
     @SuppressWarnings("ImmutableEnumChecker") // an unmodifiable list of records
-    private final List<PastColumn> columns;
+    private final List<HistoricalSheetColumn> columns;
 
-    PastSheet(PastColumn... columns) {
+    PastSheet(HistoricalSheetColumn... columns) {
         this.columns = List.of(columns);
     }
 
@@ -105,15 +105,15 @@ public enum PastSheet {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    public List<PastColumn> columns() {
+    public List<HistoricalSheetColumn> columns() {
         return columns;
     }
 
-    PastColumn column(String key) {
+    HistoricalSheetColumn column(String key) {
         return columns.stream().filter(it -> it.key().equals(key)).findFirst().orElseThrow();
     }
 
-    public Message label(PastColumn column) {
+    public Message label(HistoricalSheetColumn column) {
         return Message.of("past." + key() + "." + column.key());
     }
 }

@@ -38,8 +38,8 @@ record CellAnswer(FieldCell source, List<String> values, @Nullable String error,
     private static final Set<String> START_DATES = Set.of("from", "start");
 
     /** Converts the cells of one record. */
-    static List<CellAnswer> of(List<FieldCell> cells, FormVocabulary words) {
-        return cells.stream().map(it -> convert(it, cells, words)).toList();
+    static List<CellAnswer> of(List<FieldCell> cells, FormVocabulary vocabulary) {
+        return cells.stream().map(it -> convert(it, cells, vocabulary)).toList();
     }
 
     /** Whether the form would count the field as filled in. */
@@ -47,7 +47,7 @@ record CellAnswer(FieldCell source, List<String> values, @Nullable String error,
         return !values.isEmpty() && !(source.field().type() == FieldType.CHECKBOX && values.contains("false"));
     }
 
-    private static CellAnswer convert(FieldCell source, List<FieldCell> row, FormVocabulary words) {
+    private static CellAnswer convert(FieldCell source, List<FieldCell> row, FormVocabulary vocabulary) {
         FormField field = source.field();
         boolean freeText = field.type().isText() && !field.key().equals("taxId");
         if (CellError.is(source.text())) {
@@ -57,11 +57,11 @@ record CellAnswer(FieldCell source, List<String> values, @Nullable String error,
             return empty(source, null);
         }
         return switch (field.type()) {
-            case NUMBER -> number(source, unit(field, row, words));
+            case NUMBER -> number(source, unit(field, row, vocabulary));
             case DATE -> date(source);
             case CHECKBOX -> tick(source);
-            case SELECT, RADIO -> choice(source, words);
-            case CHECKLIST, TAGLIST -> new CellAnswer(source, options(source, words), null, null);
+            case SELECT, RADIO -> choice(source, vocabulary);
+            case CHECKLIST, TAGLIST -> new CellAnswer(source, options(source, vocabulary), null, null);
             case TEXTAREA -> value(source, source.multiline(), null);
             default -> value(source, text(source), null);
         };
@@ -82,7 +82,7 @@ record CellAnswer(FieldCell source, List<String> values, @Nullable String error,
     }
 
     /** The currency that the row chooses for an amount, or else the field's own currency or unit. */
-    private static String unit(FormField field, List<FieldCell> row, FormVocabulary words) {
+    private static String unit(FormField field, List<FieldCell> row, FormVocabulary vocabulary) {
         String currency = field.properties().get("currency");
         if (currency == null) {
             return field.properties().getOrDefault("unit", "");
@@ -90,7 +90,7 @@ record CellAnswer(FieldCell source, List<String> values, @Nullable String error,
         return row.stream()
                 .filter(it -> it.field().key().equals(currency))
                 .findFirst()
-                .flatMap(it -> words.option(it.field(), it.text()))
+                .flatMap(it -> vocabulary.option(it.field(), it.text()))
                 .orElse(currency.matches("[A-Z]{3}") ? currency : "");
     }
 
@@ -120,22 +120,22 @@ record CellAnswer(FieldCell source, List<String> values, @Nullable String error,
     }
 
     /** The register lists several chain links for a firm, but an initiative takes one. */
-    private static CellAnswer choice(FieldCell source, FormVocabulary words) {
-        List<String> links = source.field().key().equals("chainLink") ? options(source, words) : List.of();
+    private static CellAnswer choice(FieldCell source, FormVocabulary vocabulary) {
+        List<String> links = source.field().key().equals("chainLink") ? options(source, vocabulary) : List.of();
         return links.isEmpty()
-                ? value(source, words.option(source.field(), source.text()).orElse(source.text()), null)
+                ? value(source, vocabulary.option(source.field(), source.text()).orElse(source.text()), null)
                 : value(source, links.get(0), links.size() > 1 ? Note.FIRST_CHAIN_LINK : null);
     }
 
-    private static List<String> options(FieldCell source, FormVocabulary words) {
+    private static List<String> options(FieldCell source, FormVocabulary vocabulary) {
         if (source.text().length() > LONGEST_CHOICES) {
             return List.of(source.text());
         }
         return split(source.multiline(), ";")
                 // A comma or a line break may be part of a label.
-                .flatMap(it -> words.option(source.field(), it).isPresent() ? Stream.of(it) : split(it, "\n"))
-                .flatMap(it -> words.option(source.field(), it).isPresent() ? Stream.of(it) : split(it, "[,/|]"))
-                .map(it -> words.option(source.field(), it).orElse(it))
+                .flatMap(it -> vocabulary.option(source.field(), it).isPresent() ? Stream.of(it) : split(it, "\n"))
+                .flatMap(it -> vocabulary.option(source.field(), it).isPresent() ? Stream.of(it) : split(it, "[,/|]"))
+                .map(it -> vocabulary.option(source.field(), it).orElse(it))
                 .distinct()
                 .toList();
     }

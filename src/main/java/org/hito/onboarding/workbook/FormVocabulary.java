@@ -75,16 +75,16 @@ final class FormVocabulary {
     }
 
     private Vocabulary<String> optionWords(FormField field) {
-        Vocabulary<String> words = new Vocabulary<>();
-        allOptions(field).forEach(it -> words.add(it.value(), List.of(it.label(), it.value())));
+        Vocabulary<String> vocabulary = new Vocabulary<>();
+        allOptions(field).forEach(it -> vocabulary.add(it.value(), List.of(it.label(), it.value())));
         String type = REGISTER_LABELS.get(field.path());
         for (FormOption option : field.options()) {
-            words.add(option.value(), Vocabulary.words(texts, "creation.arrival.also." + option.value()));
+            vocabulary.add(option.value(), Vocabulary.words(texts, "creation.arrival.also." + option.value()));
             if (type != null) {
-                words.add(option.value(), synonyms(type + "." + option.value()));
+                vocabulary.add(option.value(), synonyms(type + "." + option.value()));
             }
         }
-        return words;
+        return vocabulary;
     }
 
     private List<String> synonyms(String key) {

@@ -35,15 +35,15 @@ class InitiativeImportExample {
     private static final int MONTHS_A_PHASE = 3;
 
     private final CommunityCalendar calendar;
-    private final ObjectNode told;
+    private final ObjectNode exampleData;
     private final ObjectNode earlier;
     private final Set<String> invented = new HashSet<>();
 
     InitiativeImportExample(CommunityCalendar calendar, JsonMapper json) {
         this.calendar = calendar;
-        this.told = load(json, FILE);
+        this.exampleData = load(json, FILE);
         this.earlier = load(json, EARLIER);
-        gather(told);
+        gather(exampleData);
         gather(earlier);
     }
 
@@ -64,7 +64,7 @@ class InitiativeImportExample {
 
     /** The example with its open milestones dated in the future. */
     ObjectNode today() {
-        ObjectNode example = told.deepCopy();
+        ObjectNode example = exampleData.deepCopy();
         LocalDate day = calendar.today();
         for (Phase phase : List.of(Phase.STRUCTURING, Phase.IMPLEMENTATION)) {
             day = day.plusMonths(MONTHS_A_PHASE);
@@ -75,7 +75,7 @@ class InitiativeImportExample {
 
     /** Whether the user is trying out the template with its example initiative. */
     boolean isTried(List<String> cells) {
-        return cells.stream().anyMatch(told.path("name").stringValue()::equals);
+        return cells.stream().anyMatch(exampleData.path("name").stringValue()::equals);
     }
 
     /** Whether a cell contains a name that exists only in the example. */
@@ -88,7 +88,7 @@ class InitiativeImportExample {
         Map<String, List<String>> answers = row.stream()
                 .filter(CellAnswer::filled)
                 .collect(Collectors.toMap(it -> it.source().field().key(), CellAnswer::values));
-        return Stream.of(told, earlier)
+        return Stream.of(exampleData, earlier)
                 .flatMap(it -> it.path(part.list()).valueStream())
                 .anyMatch(it -> answers.equals(parameters(it)));
     }

@@ -11,7 +11,7 @@ import org.hito.form.FormSchema;
 import org.hito.form.FormValue;
 import org.hito.form.FormValues;
 import org.hito.initiative.Initiative;
-import org.hito.onboarding.past.PastRecorder;
+import org.hito.onboarding.past.HistoricalDataRecorder;
 import org.hito.platform.BadInput;
 import org.hito.spreadsheet.mapping.ImportSchema;
 import org.hito.spreadsheet.mapping.Mapping;
@@ -48,8 +48,8 @@ public class InitiativeImporter implements Importer {
     private final StartDrafts drafts;
     private final UploadStore uploads;
     private final MessageSource texts;
-    private final PastRecorder past;
-    private final PastAccess access;
+    private final HistoricalDataRecorder past;
+    private final HistoricalDataAccess access;
 
     InitiativeImporter(
             ImportInitiativeCommand start,
@@ -60,8 +60,8 @@ public class InitiativeImporter implements Importer {
             StartDrafts drafts,
             UploadStore uploads,
             MessageSource texts,
-            PastRecorder past,
-            PastAccess access) {
+            HistoricalDataRecorder past,
+            HistoricalDataAccess access) {
         this.start = start;
         this.known = known;
         this.example = example;
@@ -104,7 +104,7 @@ public class InitiativeImporter implements Importer {
 
     @Override
     public String uploadPath(@Nullable UUID scope) {
-        return scope == null ? "/initiatives/brought-in/file" : PastAccess.uploadPath(scope);
+        return scope == null ? "/initiatives/brought-in/file" : HistoricalDataAccess.uploadPath(scope);
     }
 
     @Override

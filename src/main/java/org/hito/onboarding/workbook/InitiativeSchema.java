@@ -28,27 +28,27 @@ import org.springframework.context.MessageSource;
 final class InitiativeSchema implements ImportSchema {
 
     private final TaskForms.PreparedForm form;
-    private final FormVocabulary words;
+    private final FormVocabulary vocabulary;
     private final List<SheetPart> parts;
     private final QuestionLayout questionLayout;
     private final List<ImportTarget> targets;
     private final List<String> optionSheets;
 
-    InitiativeSchema(TaskForms.PreparedForm form, FormVocabulary words, MessageSource texts) {
+    InitiativeSchema(TaskForms.PreparedForm form, FormVocabulary vocabulary, MessageSource texts) {
         this.form = form;
-        this.words = words;
+        this.vocabulary = vocabulary;
         parts = SheetPart.of(form.schema(), Message.of("creation.arrival.sheet").in(texts));
-        questionLayout = new QuestionLayout(parts.get(0), words, texts);
-        targets = Stream.concat(parts.stream().map(it -> target(it, words)), Stream.of(questionLayout.target()))
+        questionLayout = new QuestionLayout(parts.get(0), vocabulary, texts);
+        targets = Stream.concat(parts.stream().map(it -> target(it, vocabulary)), Stream.of(questionLayout.target()))
                 .toList();
         optionSheets = Vocabulary.words(texts, "creation.arrival.sheet.words");
     }
 
-    private static ImportTarget target(SheetPart part, FormVocabulary words) {
+    private static ImportTarget target(SheetPart part, FormVocabulary vocabulary) {
         List<ImportField> fields = part.fields().stream()
                 .map(it -> ImportField.of(it.key(), Message.text(it.label()), type(it)))
                 .toList();
-        return new ImportTarget(part.key(), Message.text(part.name()), fields, words.headings(part));
+        return new ImportTarget(part.key(), Message.text(part.name()), fields, vocabulary.headings(part));
     }
 
     private static ImportField.Type type(FormField field) {
@@ -91,7 +91,7 @@ final class InitiativeSchema implements ImportSchema {
     private boolean isDistinctive(ImportTarget target, Sheet sheet) {
         return !target.key().equals(FormVocabulary.ACTORS)
                 || target.recognise(sheet).contains("kind")
-                || words.labels(part(target)).count(sheet.header()) > 1;
+                || vocabulary.labels(part(target)).count(sheet.header()) > 1;
     }
 
     /** A column with the form's own label takes precedence over one with a synonym. */
@@ -100,7 +100,7 @@ final class InitiativeSchema implements ImportSchema {
         if (holdsQuestions(target)) {
             return questionLayout.proposeColumns(sheet);
         }
-        Vocabulary<String> labels = words.labels(part(target));
+        Vocabulary<String> labels = vocabulary.labels(part(target));
         Set<String> labelled = sheet.header().stream()
                 .map(labels::find)
                 .filter(Objects::nonNull)
@@ -157,7 +157,7 @@ final class InitiativeSchema implements ImportSchema {
     }
 
     FormVocabulary words() {
-        return words;
+        return vocabulary;
     }
 
     private boolean holdsQuestions(ImportTarget target) {

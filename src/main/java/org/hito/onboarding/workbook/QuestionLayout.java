@@ -34,9 +34,9 @@ final class QuestionLayout {
     private final Vocabulary<FormField> labels;
     private final ImportTarget target;
 
-    QuestionLayout(SheetPart part, FormVocabulary words, MessageSource texts) {
+    QuestionLayout(SheetPart part, FormVocabulary vocabulary, MessageSource texts) {
         Map<String, FormField> byKey = part.fields().stream().collect(Collectors.toMap(FormField::key, it -> it));
-        labels = words.labels(part).map(byKey::get);
+        labels = vocabulary.labels(part).map(byKey::get);
         List<ImportField> fields = Stream.of(QUESTION, ANSWER)
                 .map(it -> ImportField.of(it, Message.of("creation.arrival.sheet." + it), ImportField.Type.TEXT)
                         .asRequired())

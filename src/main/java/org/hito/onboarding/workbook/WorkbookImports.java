@@ -12,8 +12,8 @@ import org.hito.creation.importing.InitiativeImportTable;
 import org.hito.creation.importing.RequestImportConfirmation;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
-import org.hito.onboarding.past.PastRecorder;
-import org.hito.onboarding.past.PastWorkbook;
+import org.hito.onboarding.past.HistoricalDataRecorder;
+import org.hito.onboarding.past.HistoricalDataImportRun;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.DryRuns;
 import org.hito.platform.StateConflict;
@@ -42,10 +42,10 @@ public class WorkbookImports {
     private record Run(ParsedSheets read, @Nullable Recorded recorded) {}
 
     private final InitiativeImporter importer;
-    private final PastRecorder past;
-    private final NewRecords newRecords;
-    private final TotalsReader totals;
-    private final InitiativeImportTable arrivals;
+    private final HistoricalDataRecorder past;
+    private final ImportSideEffects importSideEffects;
+    private final WorkbookTotalsReader totals;
+    private final InitiativeImportTable importTable;
     private final RequestImportConfirmation council;
     private final Initiatives initiatives;
     private final ImportBatches batches;
@@ -55,10 +55,10 @@ public class WorkbookImports {
 
     WorkbookImports(
             InitiativeImporter importer,
-            PastRecorder past,
-            NewRecords newRecords,
-            TotalsReader totals,
-            InitiativeImportTable arrivals,
+            HistoricalDataRecorder past,
+            ImportSideEffects importSideEffects,
+            WorkbookTotalsReader totals,
+            InitiativeImportTable importTable,
             RequestImportConfirmation council,
             Initiatives initiatives,
             ImportBatches batches,
@@ -67,9 +67,9 @@ public class WorkbookImports {
             ImportProgress running) {
         this.importer = importer;
         this.past = past;
-        this.newRecords = newRecords;
+        this.importSideEffects = importSideEffects;
         this.totals = totals;
-        this.arrivals = arrivals;
+        this.importTable = importTable;
         this.council = council;
         this.initiatives = initiatives;
         this.batches = batches;
@@ -111,7 +111,7 @@ public class WorkbookImports {
         if (recorded.items().isEmpty()) {
             throw StateConflict.harmless("problem.workbook-nothing-new");
         }
-        UUID batch = batches.open(PastAccess.KIND, recorded.initiative(), upload.fileName())
+        UUID batch = batches.open(HistoricalDataAccess.KIND, recorded.initiative(), upload.fileName())
                 .id();
         batches.add(batch, recorded.items());
         if (upload.scope() == null || !recorded.decisions().isEmpty()) {
@@ -128,16 +128,16 @@ public class WorkbookImports {
         if (report.hasFaults()) {
             return new Run(report.result(data), null);
         }
-        Set<UUID> organisationsBefore = newRecords.organisations();
+        Set<UUID> organisationsBefore = importSideEffects.organisations();
         // The lock makes the second of two concurrent imports find the records of the first.
         Initiative initiative =
                 scope == null ? importer.bringIn(mapping, data, report) : initiatives.change(scope, it -> it);
-        List<ImportItem> ofForm = scope == null ? newRecords.ofNewInitiative(initiative.id()) : List.of();
+        List<ImportItem> ofForm = scope == null ? importSideEffects.ofNewInitiative(initiative.id()) : List.of();
         LocalDate arrivedOn =
-                calendar.dayOf(arrivals.of(initiative.id()).orElseThrow().broughtAt());
-        PastWorkbook workbook = past.record(initiative, arrivedOn, mapping.sheets(), report, progress);
+                calendar.dayOf(importTable.of(initiative.id()).orElseThrow().broughtAt());
+        HistoricalDataImportRun workbook = past.record(initiative, arrivedOn, mapping.sheets(), report, progress);
         List<ImportItem> items = Stream.of(
-                        newRecords.organisationsSince(initiative.id(), organisationsBefore), ofForm, workbook.items())
+                        importSideEffects.organisationsSince(initiative.id(), organisationsBefore), ofForm, workbook.items())
                 .flatMap(List::stream)
                 .toList();
         return new Run(

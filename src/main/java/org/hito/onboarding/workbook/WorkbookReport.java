@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.hito.onboarding.past.PastFindings;
+import org.hito.onboarding.past.HistoricalDataProblems;
 import org.hito.onboarding.workbook.ParsedSheets.Fault;
 import org.hito.spreadsheet.mapping.ImportWarning;
 import org.hito.spreadsheet.mapping.MappedSheet;
@@ -23,7 +23,7 @@ import org.springframework.context.MessageSource;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Collects the errors and warnings of one workbook. */
-final class WorkbookReport implements PastFindings {
+final class WorkbookReport implements HistoricalDataProblems {
 
     private static final Set<IgnoredPart.Kind> SKIPPED_ROWS = Set.of(IgnoredPart.Kind.TOTAL, IgnoredPart.Kind.FOOTNOTE);
 
@@ -59,8 +59,8 @@ final class WorkbookReport implements PastFindings {
                 .forEach(it -> listUnused(sheet.name(), it.line(), it.words()));
     }
 
-    private void listUnused(String sheet, int row, String words) {
-        unused.add(Message.of("creation.arrival.sheet.left", sheet, row, words).in(texts));
+    private void listUnused(String sheet, int row, String content) {
+        unused.add(Message.of("creation.arrival.sheet.left", sheet, row, content).in(texts));
     }
 
     @Override

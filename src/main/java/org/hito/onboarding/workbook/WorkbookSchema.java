@@ -3,7 +3,7 @@ package org.hito.onboarding.workbook;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.hito.onboarding.past.PastSchema;
+import org.hito.onboarding.past.HistoricalDataSchema;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.ColumnChoice;
 import org.hito.spreadsheet.mapping.ImportSchema;
@@ -31,10 +31,10 @@ final class WorkbookSchema implements ImportSchema {
     }
 
     private final InitiativeSchema form;
-    private final PastSchema past;
+    private final HistoricalDataSchema past;
     private final Scope scope;
 
-    WorkbookSchema(InitiativeSchema form, PastSchema past, Scope scope) {
+    WorkbookSchema(InitiativeSchema form, HistoricalDataSchema past, Scope scope) {
         this.form = form;
         this.past = past;
         this.scope = scope;
@@ -76,7 +76,7 @@ final class WorkbookSchema implements ImportSchema {
         Optional<ImportTarget> ofForm = form.proposeTarget(sheet);
         Optional<ImportTarget> ofPast = past.proposeTarget(sheet)
                 .filter(it -> ofForm.isEmpty()
-                        || (PastSchema.isComplete(it, sheet)
+                        || (HistoricalDataSchema.isComplete(it, sheet)
                                 && it.headings().count(sheet.header())
                                         > ofForm.get().headings().count(sheet.header())));
         return ofPast.or(() -> ofForm).filter(targets()::contains);

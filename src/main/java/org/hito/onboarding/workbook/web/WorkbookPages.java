@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.command.NotACommand;
 import org.hito.onboarding.workbook.InitiativeImporter;
-import org.hito.onboarding.workbook.PastAccess;
+import org.hito.onboarding.workbook.HistoricalDataAccess;
 import org.hito.onboarding.workbook.WorkbookImports;
 import org.hito.onboarding.workbook.WorkbookPreview;
 import org.hito.platform.Ids;
@@ -32,14 +32,14 @@ class WorkbookPages {
 
     private final InitiativeImporter importer;
     private final WorkbookImports workbooks;
-    private final PastAccess access;
+    private final HistoricalDataAccess access;
     private final Imports imports;
     private final UploadForm uploadForm;
 
     WorkbookPages(
             InitiativeImporter importer,
             WorkbookImports workbooks,
-            PastAccess access,
+            HistoricalDataAccess access,
             Imports imports,
             UploadForm uploadForm) {
         this.importer = importer;

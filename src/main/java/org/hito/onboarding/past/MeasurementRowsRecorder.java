@@ -23,28 +23,28 @@ import org.springframework.stereotype.Component;
 
 /** Imports the measurements sheet of an initiative's workbook. Values from before the baseline are stored as history. */
 @Component
-class MeasurementRecorder {
+class MeasurementRowsRecorder {
 
     private final Indicators indicators;
     private final Measurements measurements;
     private final RecordMeasurement record;
     private final Amounts amounts;
 
-    MeasurementRecorder(Indicators indicators, Measurements measurements, RecordMeasurement record, Amounts amounts) {
+    MeasurementRowsRecorder(Indicators indicators, Measurements measurements, RecordMeasurement record, Amounts amounts) {
         this.indicators = indicators;
         this.measurements = measurements;
         this.record = record;
         this.amounts = amounts;
     }
 
-    void record(PastWorkbook workbook) {
+    void record(HistoricalDataImportRun workbook) {
         Map<String, Indicator> known = indicators.all(workbook.initiative().id()).stream()
                 .collect(Collectors.toMap(it -> NameNormaliser.of(it.name()), it -> it, (first, second) -> first));
         // A row of the sheet of indicators that has an error has been reported already.
         Set<String> listed = workbook.rows(PastSheet.INDICATORS).stream()
                 .map(it -> NameNormaliser.of(it.written("name")))
                 .collect(Collectors.toSet());
-        Map<String, List<PastRow>> rows = workbook.rows(PastSheet.MEASUREMENTS).stream()
+        Map<String, List<HistoricalSheetRow>> rows = workbook.rows(PastSheet.MEASUREMENTS).stream()
                 .collect(Collectors.groupingBy(
                         it -> NameNormaliser.of(it.text("indicator")), TreeMap::new, Collectors.toList()));
         rows.forEach((name, same) -> {
@@ -58,12 +58,12 @@ class MeasurementRecorder {
         });
     }
 
-    private void record(Indicator indicator, List<PastRow> rows, PastWorkbook workbook) {
+    private void record(Indicator indicator, List<HistoricalSheetRow> rows, HistoricalDataImportRun workbook) {
         Map<LocalDate, BigDecimal> stored = measurements.of(indicator.id()).stream()
                 .filter(it -> it.series() == indicator.running().number())
                 .collect(Collectors.toMap(Measurement::on, Measurement::value));
         SortedMap<LocalDate, RecordMeasurementForm> values = new TreeMap<>();
-        for (PastRow row : rows) {
+        for (HistoricalSheetRow row : rows) {
             read(row, indicator).ifPresent(value -> {
                 BigDecimal before = stored.get(value.day());
                 RecordMeasurementForm other = values.get(value.day());
@@ -93,7 +93,7 @@ class MeasurementRecorder {
         }
     }
 
-    private Optional<RecordMeasurementForm> read(PastRow row, Indicator indicator) {
+    private Optional<RecordMeasurementForm> read(HistoricalSheetRow row, Indicator indicator) {
         Optional<LocalDate> day = row.day("day");
         Optional<BigDecimal> value = row.quantity("value", indicator.unit());
         String source = row.text("source");

@@ -34,30 +34,30 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Imports the indicator and target sheets of an initiative's workbook, by running the command that defines an indicator. */
 @Component
-class IndicatorRecorder {
+class IndicatorRowsRecorder {
 
     private final FormCommands commands;
     private final Indicators indicators;
     private final Responsible responsible;
     private final Amounts amounts;
 
-    IndicatorRecorder(FormCommands commands, Indicators indicators, Responsible responsible, Amounts amounts) {
+    IndicatorRowsRecorder(FormCommands commands, Indicators indicators, Responsible responsible, Amounts amounts) {
         this.commands = commands;
         this.indicators = indicators;
         this.responsible = responsible;
         this.amounts = amounts;
     }
 
-    void record(PastWorkbook workbook) {
+    void record(HistoricalDataImportRun workbook) {
         UUID initiative = workbook.initiative().id();
         Set<String> stored = indicators.all(initiative).stream()
                 .map(it -> NameNormaliser.of(it.name()))
                 .collect(Collectors.toSet());
-        Map<String, List<PastRow>> targets = workbook.rows(PastSheet.TARGETS).stream()
+        Map<String, List<HistoricalSheetRow>> targets = workbook.rows(PastSheet.TARGETS).stream()
                 .collect(Collectors.groupingBy(
                         it -> NameNormaliser.of(it.text("indicator")), LinkedHashMap::new, Collectors.toList()));
         String owner = responsible.of(initiative).get(0).username();
-        for (PastRow row : workbook.rows(PastSheet.INDICATORS)) {
+        for (HistoricalSheetRow row : workbook.rows(PastSheet.INDICATORS)) {
             String name = NameNormaliser.of(row.text("name"));
             if (stored.contains(name)) {
                 row.note("ALREADY_STORED", "name");
@@ -77,7 +77,7 @@ class IndicatorRecorder {
         }));
     }
 
-    private static ObjectNode read(PastRow row, List<PastRow> targetRows, PastWorkbook workbook) {
+    private static ObjectNode read(HistoricalSheetRow row, List<HistoricalSheetRow> targetRows, HistoricalDataImportRun workbook) {
         String unit = row.text("unit");
         String source =
                 row.text("source").isEmpty() ? workbook.format(Message.of("past.default-source")) : row.text("source");
@@ -117,7 +117,7 @@ class IndicatorRecorder {
 
     private static void addTarget(
             Map<LocalDate, BigDecimal> targets,
-            PastRow row,
+            HistoricalSheetRow row,
             String dateKey,
             BigDecimal value,
             Optional<LocalDate> baselineDay) {
@@ -131,7 +131,7 @@ class IndicatorRecorder {
         });
     }
 
-    private void added(Indicator indicator, PastWorkbook workbook) {
+    private void added(Indicator indicator, HistoricalDataImportRun workbook) {
         workbook.add(List.of(ImportItem.created(Indicator.TYPE, indicator.id())));
         Baseline baseline = indicator.baseline();
         if (baseline != null) {

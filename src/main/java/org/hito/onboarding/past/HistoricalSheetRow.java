@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * Reads the cells of one row of an initiative's historical data in a workbook. An unreadable cell is reported once, gives no
  * value, and makes the row invalid.
  */
-final class PastRow {
+final class HistoricalSheetRow {
 
     private static final BigDecimal HUNDRED = BigDecimal.valueOf(100);
     private static final BigDecimal MAX_NUMBER = BigDecimal.valueOf(1_000_000_000_000L);
@@ -38,10 +38,10 @@ final class PastRow {
     private final PastSheet kind;
     private final MappedSheet sheet;
     private final Sheet.Line line;
-    private final PastWorkbook workbook;
+    private final HistoricalDataImportRun workbook;
     private final Set<String> faulty = new HashSet<>();
 
-    PastRow(PastSheet kind, MappedSheet sheet, Sheet.Line line, PastWorkbook workbook) {
+    HistoricalSheetRow(PastSheet kind, MappedSheet sheet, Sheet.Line line, HistoricalDataImportRun workbook) {
         this.kind = kind;
         this.sheet = sheet;
         this.line = line;
@@ -123,8 +123,8 @@ final class PastRow {
     }
 
     /** Whether any cell, used or not, is just these words. */
-    boolean says(Pattern words) {
-        return line.cells().stream().anyMatch(words.asMatchPredicate());
+    boolean says(Pattern pattern) {
+        return line.cells().stream().anyMatch(pattern.asMatchPredicate());
     }
 
     /** A bare 0.5 or 1 could be a fraction or a percentage, so it is an error. */
@@ -166,10 +166,10 @@ final class PastRow {
     }
 
     <E extends Enum<E>> Optional<E> choice(String key, Class<E> type) {
-        PastColumn column = kind.column(key);
+        HistoricalSheetColumn column = kind.column(key);
         String written = sheet.has(key)
                 ? cell(key).text()
-                : Objects.toString(sheet.answers().get(PastSchema.answerKey(kind, column)), "");
+                : Objects.toString(sheet.answers().get(HistoricalDataSchema.answerKey(kind, column)), "");
         E found = workbook.vocabulary(type).find(written);
         if (found != null || (written.isEmpty() && !column.required())) {
             return Optional.ofNullable(found);

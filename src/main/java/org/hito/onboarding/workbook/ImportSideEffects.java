@@ -18,15 +18,15 @@ import org.springframework.stereotype.Component;
  * import covers them too.
  */
 @Component
-class NewRecords {
+class ImportSideEffects {
 
     private final JdbcClient jdbc;
-    private final ParticipantRegister actors;
+    private final ParticipantRegister participants;
     private final Contributions contributions;
 
-    NewRecords(JdbcClient jdbc, ParticipantRegister actors, Contributions contributions) {
+    ImportSideEffects(JdbcClient jdbc, ParticipantRegister participants, Contributions contributions) {
         this.jdbc = jdbc;
-        this.actors = actors;
+        this.participants = participants;
         this.contributions = contributions;
     }
 
@@ -39,7 +39,7 @@ class NewRecords {
 
     /** The participants and contributors of the initiative that were not registered before. */
     List<ImportItem> organisationsSince(UUID initiative, Set<UUID> before) {
-        return actors.of(initiative).stream()
+        return participants.of(initiative).stream()
                 .map(RegisteredParticipant::organisation)
                 .filter(it -> !before.contains(it))
                 .distinct()
@@ -49,7 +49,7 @@ class NewRecords {
 
     /** The initiative, with the pledges and receipts that its form recorded. */
     List<ImportItem> ofNewInitiative(UUID initiative) {
-        List<ImportItem> items = new ArrayList<>(List.of(ImportItem.created(InitiativeReversal.TYPE, initiative)));
+        List<ImportItem> items = new ArrayList<>(List.of(ImportItem.created(InitiativeImportReversal.TYPE, initiative)));
         List<Contribution> pledges = contributions.of(initiative);
         pledges.forEach(it -> items.add(ImportItem.created(Contribution.TYPE, it.id())));
         pledges.stream()

@@ -21,7 +21,7 @@ import org.springframework.context.MessageSource;
  * Recognises the sheets and columns that hold an initiative's historical data in an uploaded workbook. The sheet of receipts
  * and expenses is read like an accounting file.
  */
-public final class PastSchema implements ImportSchema {
+public final class HistoricalDataSchema implements ImportSchema {
 
     private final ImportSchema ledger;
     private final ImportTarget ledgerTarget;
@@ -29,7 +29,7 @@ public final class PastSchema implements ImportSchema {
     private final List<ImportTarget> targets = new ArrayList<>();
     private final Vocabulary<String> names = new Vocabulary<>();
 
-    PastSchema(ImportSchema ledger, MessageSource texts) {
+    HistoricalDataSchema(ImportSchema ledger, MessageSource texts) {
         this.ledger = ledger;
         this.ledgerTarget = ledger.targets().get(0);
         for (PastSheet kind : PastSheet.values()) {
@@ -114,7 +114,7 @@ public final class PastSchema implements ImportSchema {
                 .toList();
     }
 
-    static String answerKey(PastSheet kind, PastColumn column) {
+    static String answerKey(PastSheet kind, HistoricalSheetColumn column) {
         return "all." + kind.key() + "." + column.key();
     }
 

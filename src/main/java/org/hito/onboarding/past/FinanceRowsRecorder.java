@@ -36,34 +36,34 @@ import tools.jackson.databind.node.ObjectNode;
  * would use.
  */
 @Component
-class MoneyRecorder {
+class FinanceRowsRecorder {
 
     private static final Pattern IN_KIND = Pattern.compile("(?i)(aporte )?(en )?especie|in.kind");
     private static final List<String> CURRENCIES = List.of(Spendings.CURRENCY, "USD", "EUR");
 
     private final FormCommands commands;
     private final Contributions contributions;
-    private final ParticipantRegister actors;
+    private final ParticipantRegister participants;
     private final Projects projects;
     private final LedgerSheetImporter ledger;
     private final MessageSource texts;
 
-    MoneyRecorder(
+    FinanceRowsRecorder(
             FormCommands commands,
             Contributions contributions,
-            ParticipantRegister actors,
+            ParticipantRegister participants,
             Projects projects,
             LedgerSheetImporter ledger,
             MessageSource texts) {
         this.commands = commands;
         this.contributions = contributions;
-        this.actors = actors;
+        this.participants = participants;
         this.projects = projects;
         this.ledger = ledger;
         this.texts = texts;
     }
 
-    void recordPledges(PastWorkbook workbook) {
+    void recordPledges(HistoricalDataImportRun workbook) {
         UUID initiative = workbook.initiative().id();
         List<Contribution> stored = new ArrayList<>(contributions.of(initiative));
         Vocabulary<UUID> known = new Vocabulary<>();
@@ -71,7 +71,7 @@ class MoneyRecorder {
         Vocabulary<String> currencies = new Vocabulary<>();
         CURRENCIES.forEach(it -> currencies.add(it, Vocabulary.words(texts, "past.currency." + it)));
 
-        for (PastRow row : workbook.rows(PastSheet.PLEDGES)) {
+        for (HistoricalSheetRow row : workbook.rows(PastSheet.PLEDGES)) {
             ObjectNode form = read(row, known, currencies, workbook).put("initiative", initiative.toString());
             Optional<Contribution> same = stored.stream()
                     .filter(it -> row.isValid() && isSame(it, form))
@@ -92,13 +92,13 @@ class MoneyRecorder {
                 && stored.day().toString().equals(form.path("pledgedOn").asString())
                 && Objects.toString(stored.project(), RecordContributionForm.NO_PROJECT)
                         .equals(form.path("project").asString())
-                && actors.resolve(stored.initiative(), form.path("contributor").asString())
+                && participants.resolve(stored.initiative(), form.path("contributor").asString())
                         .filter(stored.organisation()::equals)
                         .isPresent();
     }
 
     private static ObjectNode read(
-            PastRow row, Vocabulary<UUID> projects, Vocabulary<String> currencies, PastWorkbook workbook) {
+            HistoricalSheetRow row, Vocabulary<UUID> projects, Vocabulary<String> currencies, HistoricalDataImportRun workbook) {
         String currency = named(row, "currency", currencies, "past.problem.currency")
                 .or(() -> row.currencyOf("amount"))
                 .orElse(Spendings.CURRENCY);
@@ -144,7 +144,7 @@ class MoneyRecorder {
     }
 
     /** Empty if the cell is. */
-    private static <T> Optional<T> named(PastRow row, String key, Vocabulary<T> known, String problem) {
+    private static <T> Optional<T> named(HistoricalSheetRow row, String key, Vocabulary<T> known, String problem) {
         String written = row.text(key);
         T found = known.find(written);
         return found != null || written.isEmpty()
@@ -153,7 +153,7 @@ class MoneyRecorder {
     }
 
     /** A row that differs from a stored entry is left out, as in an accounting import. */
-    void recordEntries(MappedSheet sheet, PastWorkbook workbook, ImportProgress.Task progress) {
+    void recordEntries(MappedSheet sheet, HistoricalDataImportRun workbook, ImportProgress.Task progress) {
         String name = sheet.sheet().name();
         LedgerSheetImporter.Result result = ledger.record(workbook.initiative().id(), sheet, progress);
         workbook.add(result.items());

@@ -21,17 +21,17 @@ import org.springframework.stereotype.Component;
  * the council has confirmed the imported data.
  */
 @Component
-public class PastAccess implements ReleaseCondition {
+public class HistoricalDataAccess implements ReleaseCondition {
 
     static final String KIND = "workbook";
 
     private final InitiativeAccess access;
-    private final InitiativeImportTable arrivals;
+    private final InitiativeImportTable importTable;
     private final ImportedWorkbooks imports;
 
-    PastAccess(InitiativeAccess access, InitiativeImportTable arrivals, ImportedWorkbooks imports) {
+    HistoricalDataAccess(InitiativeAccess access, InitiativeImportTable importTable, ImportedWorkbooks imports) {
         this.access = access;
-        this.arrivals = arrivals;
+        this.importTable = importTable;
         this.imports = imports;
     }
 
@@ -52,7 +52,7 @@ public class PastAccess implements ReleaseCondition {
     public Initiative importable(UUID id) {
         Initiative initiative = access.visible(id);
         permission(initiative)
-                .unless(arrivals.of(id).isEmpty(), InitiativeNotImported::new)
+                .unless(importTable.of(id).isEmpty(), InitiativeNotImported::new)
                 .require();
         return initiative;
     }

@@ -18,7 +18,7 @@ import org.springframework.stereotype.Component;
  * or a plan is kept, because annulling it would end them.
  */
 @Component
-class InitiativeReversal implements ImportReversal {
+class InitiativeImportReversal implements ImportReversal {
 
     static final String TYPE = "initiative";
 
@@ -27,7 +27,7 @@ class InitiativeReversal implements ImportReversal {
     private final Indicators indicators;
     private final OperatingYearRepository operatingYearRepository;
 
-    InitiativeReversal(
+    InitiativeImportReversal(
             ImportedRecordAnnuller unchanged,
             Projects projects,
             Indicators indicators,

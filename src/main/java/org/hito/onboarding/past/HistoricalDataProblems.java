@@ -4,7 +4,7 @@ import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.Remark;
 
 /** Receives the errors and warnings found while importing an initiative's historical data from a workbook. */
-public interface PastFindings {
+public interface HistoricalDataProblems {
 
     /** An error, which prevents the whole import. {@code cell} is the text that caused it, or empty. */
     void fault(String sheet, int row, String column, Message message, String cell);

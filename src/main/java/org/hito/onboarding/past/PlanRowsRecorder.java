@@ -25,7 +25,7 @@ import org.springframework.stereotype.Component;
 
 /** Imports the annual plans sheet of an initiative's workbook, which has a row for each action. */
 @Component
-class PlanRecorder {
+class PlanRowsRecorder {
 
     private static final Pattern YEAR = Pattern.compile("(19|2[.,]?0)\\d\\d");
     private static final int WHOLE = 100;
@@ -33,14 +33,14 @@ class PlanRecorder {
     private final ImportedPlans plans;
     private final Amounts amounts;
 
-    PlanRecorder(ImportedPlans plans, Amounts amounts) {
+    PlanRowsRecorder(ImportedPlans plans, Amounts amounts) {
         this.plans = plans;
         this.amounts = amounts;
     }
 
-    void record(PastWorkbook workbook) {
-        SortedMap<Integer, List<PastRow>> years = new TreeMap<>(Comparator.reverseOrder());
-        for (PastRow row : workbook.rows(PastSheet.PLANS)) {
+    void record(HistoricalDataImportRun workbook) {
+        SortedMap<Integer, List<HistoricalSheetRow>> years = new TreeMap<>(Comparator.reverseOrder());
+        for (HistoricalSheetRow row : workbook.rows(PastSheet.PLANS)) {
             year(row, workbook).ifPresent(year -> years.computeIfAbsent(year, it -> new ArrayList<>())
                     .add(row));
         }
@@ -57,7 +57,7 @@ class PlanRecorder {
         });
     }
 
-    private static Optional<Integer> year(PastRow row, PastWorkbook workbook) {
+    private static Optional<Integer> year(HistoricalSheetRow row, HistoricalDataImportRun workbook) {
         String written = row.text("year");
         int last = workbook.arrivedOn().getYear() + 1;
         Optional<Integer> year = Optional.of(written)
@@ -68,12 +68,12 @@ class PlanRecorder {
     }
 
     /** Empty if any row has an error, because a plan is stored whole. */
-    private static Optional<EarlierPlan> read(int year, List<PastRow> rows) {
+    private static Optional<EarlierPlan> read(int year, List<HistoricalSheetRow> rows) {
         Optional<LocalDate> approvedOn =
                 once(rows, "approvedOn", it -> it.beforeArrival("approvedOn", it.day("approvedOn")));
         Optional<String> approvedBy = once(rows, "approvedBy", it -> filled(it, "approvedBy"));
         Optional<String> goal = once(rows, "goal", it -> filled(it, "goal"));
-        if (rows.stream().allMatch(PastRow::isValid)) {
+        if (rows.stream().allMatch(HistoricalSheetRow::isValid)) {
             rows.get(0).needed("approvedOn", approvedOn);
             rows.get(0).needed("approvedBy", approvedBy);
         }
@@ -86,9 +86,9 @@ class PlanRecorder {
     }
 
     /** A value of the whole plan. One row is enough, and the others must not contradict it. */
-    private static <T> Optional<T> once(List<PastRow> rows, String key, Function<PastRow, Optional<T>> read) {
+    private static <T> Optional<T> once(List<HistoricalSheetRow> rows, String key, Function<HistoricalSheetRow, Optional<T>> read) {
         Optional<T> first = Optional.empty();
-        for (PastRow row : rows) {
+        for (HistoricalSheetRow row : rows) {
             Optional<T> value = read.apply(row);
             if (first.isEmpty()) {
                 first = value;
@@ -99,11 +99,11 @@ class PlanRecorder {
         return first;
     }
 
-    private static Optional<String> filled(PastRow row, String key) {
+    private static Optional<String> filled(HistoricalSheetRow row, String key) {
         return Optional.of(row.text(key)).filter(it -> !it.isEmpty());
     }
 
-    private static Optional<YearAction> action(PastRow row, int year) {
+    private static Optional<YearAction> action(HistoricalSheetRow row, int year) {
         Optional<StrategicAxis> axis = row.choice("axis", StrategicAxis.class);
         String name = row.text("action");
         String deliverable = filled(row, "deliverable").orElse(name);
@@ -136,7 +136,7 @@ class PlanRecorder {
     }
 
     /** Either column is enough, except that an action under way needs its percentage. */
-    private static int progress(PastRow row) {
+    private static int progress(HistoricalSheetRow row) {
         Optional<ActionState> state = row.choice("status", ActionState.class);
         Optional<Integer> percent = row.percent("progress");
         int progress = state.filter(ActionState.UNDER_WAY::equals).isPresent()
@@ -151,7 +151,7 @@ class PlanRecorder {
         return progress;
     }
 
-    private void added(EarlierPlan plan, ImportItem item, PastWorkbook workbook) {
+    private void added(EarlierPlan plan, ImportItem item, HistoricalDataImportRun workbook) {
         BigDecimal budget = plan.actions().stream()
                 .flatMap(it -> Stream.ofNullable(it.money()))
                 .reduce(BigDecimal.ZERO, BigDecimal::add);

@@ -30,7 +30,7 @@ import org.springframework.stereotype.Component;
 
 /** Imports the projects sheet of an initiative's workbook. */
 @Component
-class ProjectRecorder {
+class ProjectRowsRecorder {
 
     private static final int WHOLE = 100;
 
@@ -39,7 +39,7 @@ class ProjectRecorder {
     private final People people;
     private final Amounts amounts;
 
-    ProjectRecorder(ImportedProjects imported, Projects projects, People people, Amounts amounts) {
+    ProjectRowsRecorder(ImportedProjects imported, Projects projects, People people, Amounts amounts) {
         this.imported = imported;
         this.projects = projects;
         this.people = people;
@@ -47,14 +47,14 @@ class ProjectRecorder {
     }
 
     /** Returns the new projects, which wait for {@link #resume}. */
-    List<Project> record(PastWorkbook workbook) {
+    List<Project> record(HistoricalDataImportRun workbook) {
         UUID initiative = workbook.initiative().id();
         Set<String> stored = projects.names(initiative).values().stream()
                 .map(NameNormaliser::of)
                 .collect(Collectors.toSet());
         Set<String> listed = new HashSet<>();
         List<Project> added = new ArrayList<>();
-        for (PastRow row : workbook.rows(PastSheet.PROJECTS)) {
+        for (HistoricalSheetRow row : workbook.rows(PastSheet.PROJECTS)) {
             String name = row.text("name");
             if (stored.contains(NameNormaliser.of(name))) {
                 row.note("ALREADY_STORED", "name");
@@ -77,7 +77,7 @@ class ProjectRecorder {
         added.forEach(imported::resume);
     }
 
-    private Optional<EarlierProject> read(PastRow row, String name) {
+    private Optional<EarlierProject> read(HistoricalSheetRow row, String name) {
         Optional<ReachedStage> stage = row.choice("stage", ReachedStage.class);
         Optional<ProjectKind> kind = row.choice("kind", ProjectKind.class);
         Optional<Intervention> intervention = row.choice("intervention", Intervention.class);
@@ -116,7 +116,7 @@ class ProjectRecorder {
                 List.of()));
     }
 
-    private static @Nullable EarlierGates earlierGates(PastRow row, Gate passed, LocalDate begun) {
+    private static @Nullable EarlierGates earlierGates(HistoricalSheetRow row, Gate passed, LocalDate begun) {
         Optional<LocalDate> day = row.needed("decidedOn", row.beforeArrival("decidedOn", row.day("decidedOn")));
         Optional<String> decider =
                 row.needed("decidedBy", Optional.of(row.text("decidedBy")).filter(it -> !it.isEmpty()));
@@ -130,7 +130,7 @@ class ProjectRecorder {
     }
 
     /** A project in execution reports on its deliverable, which is the project itself unless the row names one. */
-    private List<Deliverable> deliverables(PastRow row, ReachedStage stage, String name, LocalDate begun) {
+    private List<Deliverable> deliverables(HistoricalSheetRow row, ReachedStage stage, String name, LocalDate begun) {
         Optional<LocalDate> end = stage == ReachedStage.EXECUTION ? row.needed("end", row.day("end")) : row.day("end");
         if (end.filter(begun::isAfter).isPresent()) {
             row.fault("end", Message.of("past.problem.before-start"));
@@ -152,7 +152,7 @@ class ProjectRecorder {
                 .toList();
     }
 
-    private void describe(Project project, PastWorkbook workbook) {
+    private void describe(Project project, HistoricalDataImportRun workbook) {
         EarlierGates earlier = project.earlier();
         if (earlier != null) {
             workbook.decided(

@@ -17,24 +17,24 @@ import org.springframework.transaction.annotation.Transactional;
  * imported after those that it refers to.
  */
 @Component
-public class PastRecorder {
+public class HistoricalDataRecorder {
 
-    private final ProjectRecorder projects;
-    private final IndicatorRecorder indicators;
-    private final MeasurementRecorder measurements;
-    private final PlanRecorder plans;
-    private final MoneyRecorder money;
+    private final ProjectRowsRecorder projects;
+    private final IndicatorRowsRecorder indicators;
+    private final MeasurementRowsRecorder measurements;
+    private final PlanRowsRecorder plans;
+    private final FinanceRowsRecorder money;
     private final LedgerSheetImporter ledger;
-    private final PastWorkbook.Services services;
+    private final HistoricalDataImportRun.Services services;
 
-    PastRecorder(
-            ProjectRecorder projects,
-            IndicatorRecorder indicators,
-            MeasurementRecorder measurements,
-            PlanRecorder plans,
-            MoneyRecorder money,
+    HistoricalDataRecorder(
+            ProjectRowsRecorder projects,
+            IndicatorRowsRecorder indicators,
+            MeasurementRowsRecorder measurements,
+            PlanRowsRecorder plans,
+            FinanceRowsRecorder money,
             LedgerSheetImporter ledger,
-            PastWorkbook.Services services) {
+            HistoricalDataImportRun.Services services) {
         this.projects = projects;
         this.indicators = indicators;
         this.measurements = measurements;
@@ -44,8 +44,8 @@ public class PastRecorder {
         this.services = services;
     }
 
-    public PastSchema schema() {
-        return new PastSchema(ledger.schema(), services.texts());
+    public HistoricalDataSchema schema() {
+        return new HistoricalDataSchema(ledger.schema(), services.texts());
     }
 
     /**
@@ -54,13 +54,13 @@ public class PastRecorder {
      * @param arrivedOn earlier decisions must be dated before this day
      */
     @Transactional(propagation = Propagation.MANDATORY)
-    public PastWorkbook record(
+    public HistoricalDataImportRun record(
             Initiative initiative,
             LocalDate arrivedOn,
             List<MappedSheet> all,
-            PastFindings findings,
+            HistoricalDataProblems findings,
             ImportProgress.Task progress) {
-        PastSchema schema = schema();
+        HistoricalDataSchema schema = schema();
         List<MappedSheet> sheets = all.stream()
                 .filter(it -> schema.holds(it) && !it.sheet().lines().isEmpty())
                 .toList();
@@ -71,7 +71,7 @@ public class PastRecorder {
                     .filter(it -> !schema.isLedger(sheet) && VoidMark.isIn(it))
                     .forEach(it -> findings.note("VOID_ROW", sheet.sheet().name(), "", it.number()));
         }
-        PastWorkbook workbook = new PastWorkbook(initiative, arrivedOn, sheets, findings, progress, services);
+        HistoricalDataImportRun workbook = new HistoricalDataImportRun(initiative, arrivedOn, sheets, findings, progress, services);
         List<Project> added = projects.record(workbook);
         indicators.record(workbook);
         measurements.record(workbook);

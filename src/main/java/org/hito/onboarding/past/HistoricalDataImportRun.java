@@ -30,7 +30,7 @@ import org.springframework.stereotype.Component;
  * The state of one import of historical data from a workbook: the target initiative, the sheets, and the records created so
  * far.
  */
-public final class PastWorkbook {
+public final class HistoricalDataImportRun {
 
     /** Rows of one sheet. Each is recorded by itself, in the preview too. */
     static final int MAX_ROWS = 2_000;
@@ -42,18 +42,18 @@ public final class PastWorkbook {
     private final Initiative initiative;
     private final LocalDate arrivedOn;
     private final List<MappedSheet> sheets;
-    private final PastFindings findings;
+    private final HistoricalDataProblems findings;
     private final ImportProgress.Task progress;
     private final Services services;
     private final Map<Class<?>, Vocabulary<?>> vocabularies = new HashMap<>();
     private final List<ImportItem> items = new ArrayList<>();
     private final List<String> decisions = new ArrayList<>();
 
-    PastWorkbook(
+    HistoricalDataImportRun(
             Initiative initiative,
             LocalDate arrivedOn,
             List<MappedSheet> sheets,
-            PastFindings findings,
+            HistoricalDataProblems findings,
             ImportProgress.Task progress,
             Services services) {
         this.initiative = initiative;
@@ -82,13 +82,13 @@ public final class PastWorkbook {
         return arrivedOn;
     }
 
-    PastFindings findings() {
+    HistoricalDataProblems findings() {
         return findings;
     }
 
     /** The rows of all sheets of this kind. */
-    List<PastRow> rows(PastSheet kind) {
-        List<PastRow> rows = new ArrayList<>();
+    List<HistoricalSheetRow> rows(PastSheet kind) {
+        List<HistoricalSheetRow> rows = new ArrayList<>();
         for (MappedSheet sheet : sheets) {
             if (!sheet.target().key().equals(kind.key())) {
                 continue;
@@ -98,13 +98,13 @@ public final class PastWorkbook {
             }
             sheet.sheet().lines().stream()
                     .filter(it -> !VoidMark.isIn(it))
-                    .forEach(it -> rows.add(new PastRow(kind, sheet, it, this)));
+                    .forEach(it -> rows.add(new HistoricalSheetRow(kind, sheet, it, this)));
         }
         return rows;
     }
 
     /** Runs the step if the row is valid. Its refusals and doubts are reported at that row. */
-    <T> Optional<T> record(PastRow row, Supplier<T> step) {
+    <T> Optional<T> record(HistoricalSheetRow row, Supplier<T> step) {
         progress.advance(1);
         if (!row.isValid()) {
             return Optional.empty();
@@ -115,11 +115,11 @@ public final class PastWorkbook {
             return Optional.of(result);
         } catch (InvalidData invalid) {
             invalid.errors().forEach(row::fault);
-        } catch (ProblemException refusal) {
+        } catch (ProblemException rejection) {
             row.fault(
                     "",
                     Message.text(services.texts()
-                            .getMessage(refusal.messageKey(), refusal.args(), LocaleContextHolder.getLocale())));
+                            .getMessage(rejection.messageKey(), rejection.args(), LocaleContextHolder.getLocale())));
         }
         PlausibilityWarnings.take();
         return Optional.empty();

@@ -20,7 +20,7 @@ import org.springframework.stereotype.Component;
 
 /** Reads the totals for the preview of a workbook import, from the same sources as the initiative's own pages. */
 @Component
-class TotalsReader {
+class WorkbookTotalsReader {
 
     private final InitiativeHealth health;
     private final FundingPeriods periods;
@@ -28,7 +28,7 @@ class TotalsReader {
     private final Projects projects;
     private final Spendings spendings;
 
-    TotalsReader(
+    WorkbookTotalsReader(
             InitiativeHealth health,
             FundingPeriods periods,
             Contributions contributions,

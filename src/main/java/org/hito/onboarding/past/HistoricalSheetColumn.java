@@ -11,31 +11,31 @@ import org.jspecify.annotations.Nullable;
  * @param required whether every row needs a value. For a choice, one answer for all rows may replace the column
  * @param choices the type of a choice, or null
  */
-public record PastColumn(
+public record HistoricalSheetColumn(
         String key,
         ImportField.Type type,
         boolean required,
         int maxLength,
         @Nullable Class<? extends Enum<?>> choices) {
 
-    static PastColumn text(String key, int maxLength) {
-        return new PastColumn(key, ImportField.Type.TEXT, false, maxLength, null);
+    static HistoricalSheetColumn text(String key, int maxLength) {
+        return new HistoricalSheetColumn(key, ImportField.Type.TEXT, false, maxLength, null);
     }
 
-    static PastColumn number(String key) {
-        return new PastColumn(key, ImportField.Type.NUMBER, false, 0, null);
+    static HistoricalSheetColumn number(String key) {
+        return new HistoricalSheetColumn(key, ImportField.Type.NUMBER, false, 0, null);
     }
 
-    static PastColumn date(String key) {
-        return new PastColumn(key, ImportField.Type.DATE, false, 0, null);
+    static HistoricalSheetColumn date(String key) {
+        return new HistoricalSheetColumn(key, ImportField.Type.DATE, false, 0, null);
     }
 
-    static PastColumn choice(String key, Class<? extends Enum<?>> choices) {
-        return new PastColumn(key, ImportField.Type.TEXT, false, 0, choices);
+    static HistoricalSheetColumn choice(String key, Class<? extends Enum<?>> choices) {
+        return new HistoricalSheetColumn(key, ImportField.Type.TEXT, false, 0, choices);
     }
 
-    PastColumn asRequired() {
-        return new PastColumn(key, type, true, maxLength, choices);
+    HistoricalSheetColumn asRequired() {
+        return new HistoricalSheetColumn(key, type, true, maxLength, choices);
     }
 
     /** Empty unless it is a choice. */
