@@ -70,7 +70,7 @@ public class ReadAgreement implements OverviewFollowUps {
         if (!sees && (mine.isEmpty() || text.isEmpty())) {
             throw new NotFound("problem.initiative-not-found");
         }
-        boolean papers = sees && !access.sight(initiative).submittedOnly();
+        boolean showEvidence = sees && !access.sight(initiative).submittedOnly();
         Map<UUID, String> all = members.of(id);
         if (!sees) {
             all.keySet().retainAll(mine);
@@ -84,7 +84,7 @@ public class ReadAgreement implements OverviewFollowUps {
                 text.map(Agreement::version).orElse(null),
                 text.map(Agreement::text).orElse(null),
                 text.map(Agreement::at).orElse(null),
-                signatures.stream().map(it -> signed(all, it, papers)).toList(),
+                signatures.stream().map(it -> signed(all, it, showEvidence)).toList(),
                 missing(all, text, signatures).stream()
                         .map(it ->
                                 new AgreementView.Missing(it, Objects.requireNonNull(all.get(it)), mine.contains(it)))
@@ -108,15 +108,15 @@ public class ReadAgreement implements OverviewFollowUps {
         return access.seesMoreThanName(initiatives.get(id));
     }
 
-    /** @param papers whether the reader may see the scans of paper signatures, which belong to the team */
-    private AgreementView.Signed signed(Map<UUID, String> all, Signature it, boolean papers) {
+    /** @param showEvidence whether the reader may see the scans of paper signatures, which belong to the team */
+    private AgreementView.Signed signed(Map<UUID, String> all, Signature it, boolean showEvidence) {
         return new AgreementView.Signed(
                 members.name(all, it.organisation()),
                 it.signer(),
                 it.version(),
                 it.signedOn(),
                 it.onPaper(),
-                papers ? it.evidence() : List.of());
+                showEvidence ? it.evidence() : List.of());
     }
 
     /** The members that have not signed the current version. */

@@ -35,7 +35,7 @@ class Signatures {
             UUID organisation,
             String signer,
             LocalDate on,
-            boolean paper,
+            boolean onPaper,
             List<String> evidence,
             Map<String, String> hashes) {
         Agreement text = agreementTable
@@ -48,7 +48,7 @@ class Signatures {
                 organisation,
                 signer,
                 on,
-                paper,
+                onPaper,
                 evidence,
                 people.current().id(),
                 clock.instant()));
@@ -58,7 +58,7 @@ class Signatures {
                 .with("name", members.name(Map.of(), organisation))
                 .with("signer", signer)
                 .with("signedOn", on.toString())
-                .with("onPaper", paper)
+                .with("onPaper", onPaper)
                 .evidence(hashes));
     }
 }

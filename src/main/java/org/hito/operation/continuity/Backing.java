@@ -29,9 +29,9 @@ public record Backing(
 
     /** A derived backing without its own row. Its id is stable until its name or last day changes. */
     static Backing derived(UUID initiative, Kind kind, String name, LocalDate ends) {
-        String told = initiative + " " + kind + " " + name + " " + ends;
+        String identity = initiative + " " + kind + " " + name + " " + ends;
         return new Backing(
-                UUID.nameUUIDFromBytes(told.getBytes(StandardCharsets.UTF_8)),
+                UUID.nameUUIDFromBytes(identity.getBytes(StandardCharsets.UTF_8)),
                 initiative,
                 kind,
                 name,

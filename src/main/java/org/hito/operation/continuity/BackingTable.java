@@ -63,7 +63,7 @@ class BackingTable {
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    void store(Backing it, UUID toldBy) {
+    void store(Backing it, UUID reportedBy) {
         jdbc.sql(
                         """
                         INSERT INTO operation_backing (id, initiative, kind, name, ends, prepared, prepared_at, told_by)
@@ -77,7 +77,7 @@ class BackingTable {
                 .param(it.ends())
                 .param(it.prepared())
                 .param(it.preparedAt() == null ? null : Timestamp.from(it.preparedAt()))
-                .param(toldBy)
+                .param(reportedBy)
                 .update();
     }
 }

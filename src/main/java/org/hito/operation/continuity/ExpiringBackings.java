@@ -52,9 +52,9 @@ public class ExpiringBackings {
                         .filter(backings::due)
                         .toList();
         due.forEach(this::open);
-        Set<UUID> asked = due.stream().map(Backing::id).collect(Collectors.toSet());
+        Set<UUID> dueIds = due.stream().map(Backing::id).collect(Collectors.toSet());
         table.all().stream()
-                .filter(it -> atWork.contains(it.initiative()) && !asked.contains(it.backing()))
+                .filter(it -> atWork.contains(it.initiative()) && !dueIds.contains(it.backing()))
                 .forEach(it -> cancelTask(it.backing()));
     }
 

@@ -63,10 +63,10 @@ class OpenFoundings {
     void execute(UUID id) {
         Initiative initiative = initiatives.get(id);
         for (Founded thing : Founded.values()) {
-            boolean there = soFar.exists(initiative, thing);
+            boolean exists = soFar.exists(initiative, thing);
             Founding founding =
-                    new Founding(UUID.randomUUID(), id, thing, clock.instant(), there ? clock.instant() : null);
-            if (foundings.add(founding) && !there) {
+                    new Founding(UUID.randomUUID(), id, thing, clock.instant(), exists ? clock.instant() : null);
+            if (foundings.add(founding) && !exists) {
                 start(founding);
             }
         }

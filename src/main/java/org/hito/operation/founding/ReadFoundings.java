@@ -84,12 +84,12 @@ public class ReadFoundings implements OverviewFollowUps {
     }
 
     private FoundingView.FoundingItem thing(Initiative initiative, Founding founding, Map<String, String> mine) {
-        boolean there = soFar.exists(initiative, founding.thing());
+        boolean exists = soFar.exists(initiative, founding.thing());
         List<String> details = details(initiative, founding.thing());
         return new FoundingView.FoundingItem(
                 founding.thing(),
-                there,
-                statusText(initiative, founding.thing(), there, details.size()),
+                exists,
+                statusText(initiative, founding.thing(), exists, details.size()),
                 details,
                 mine.get(TASKS.get(founding.thing())),
                 commands.may(new ReopenFounding.Subject(initiative, founding)));
@@ -120,13 +120,13 @@ public class ReadFoundings implements OverviewFollowUps {
                 .toList();
     }
 
-    private String statusText(Initiative initiative, Founded thing, boolean there, int number) {
+    private String statusText(Initiative initiative, Founded thing, boolean exists, int number) {
         return switch (thing) {
-            case ADVISERS -> text("founding.told.ADVISERS", number) + accounts(initiative, there);
+            case ADVISERS -> text("founding.told.ADVISERS", number) + accounts(initiative, exists);
             case DIRECTION ->
                 appointments
                         .last(initiative.id())
-                        .filter(it -> there)
+                        .filter(it -> exists)
                         .map(it -> text(
                                 "founding.told.DIRECTION",
                                 people.find(it.person())
@@ -139,8 +139,8 @@ public class ReadFoundings implements OverviewFollowUps {
         };
     }
 
-    private String accounts(Initiative initiative, boolean there) {
-        List<String> names = there ? List.of() : draft.withoutAccount(initiative.id());
+    private String accounts(Initiative initiative, boolean exists) {
+        List<String> names = exists ? List.of() : draft.withoutAccount(initiative.id());
         return names.isEmpty() ? "" : " " + text("founding.told.accounts", String.join(", ", names));
     }
 

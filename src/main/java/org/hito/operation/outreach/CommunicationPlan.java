@@ -47,9 +47,9 @@ class CommunicationPlan {
 
     private static Optional<PlannedCommunication> next(JsonNode row, Map<PublicAudience, LocalDate> last) {
         PublicAudience audience = PublicAudience.valueOf(row.path("audience").asString());
-        LocalDate told = last.get(audience);
+        LocalDate lastInformed = last.get(audience);
         Period every = EVERY.get(row.path("frequency").asString(""));
-        if (told != null && every == null) {
+        if (lastInformed != null && every == null) {
             return Optional.empty();
         }
         return Optional.of(new PlannedCommunication(
@@ -60,8 +60,8 @@ class CommunicationPlan {
                         .toList(),
                 row.path("message").asString(""),
                 row.path("owner").asString(),
-                told == null || every == null
+                lastInformed == null || every == null
                         ? LocalDate.parse(row.path("firstOn").asString())
-                        : told.plus(every)));
+                        : lastInformed.plus(every)));
     }
 }

@@ -134,8 +134,8 @@ public record YearAction(
                 note);
     }
 
-    /** @param told the new note; null keeps the previous one */
-    public YearAction progressed(int percent, @Nullable String told) {
+    /** @param newNote the new note; null keeps the previous one */
+    public YearAction progressed(int percent, @Nullable String newNote) {
         return new YearAction(
                 id,
                 name,
@@ -151,7 +151,7 @@ public record YearAction(
                 baseline,
                 percent,
                 ActionStatus.at(percent),
-                told == null ? note : told);
+                newNote == null ? note : newNote);
     }
 
     /** Moves the start to today if the action has started before its planned date. */

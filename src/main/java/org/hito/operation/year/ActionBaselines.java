@@ -54,11 +54,11 @@ public class ActionBaselines {
         if (action.indicator() == null || action.indicator().isBlank()) {
             return List.of();
         }
-        Instant said = Objects.requireNonNullElse(operatingYear.approvedAt(), operatingYear.begunAt());
+        Instant baselineAt = Objects.requireNonNullElse(operatingYear.approvedAt(), operatingYear.begunAt());
         return List.of(new NamedIndicator(
                 action.indicator().strip(),
                 action.baseline(),
-                calendar.dayOf(said),
+                calendar.dayOf(baselineAt),
                 text.paper(YearDocument.Kind.PLAN, operatingYear.number())));
     }
 }

@@ -77,7 +77,7 @@ public class AddAction implements FormCommand<Initiative, YearAction> {
             throw new StateConflict("problem.plan-full", RowRule.MAX_ROWS);
         }
         actions.add(operatingYear.id(), position, action);
-        auditLog.record(ActionLog.added(operatingYear, "operation.action-added", action)
+        auditLog.record(PlanActionAudit.added(operatingYear, "operation.action-added", action)
                 .with("owner", action.owner())
                 .with("date", action.end().toString())
                 .with("data", input.data())

@@ -13,17 +13,17 @@ import org.springframework.stereotype.Component;
 @Component
 class AnnualReportVoteLabels implements VoteExplanations {
 
-    private final YearDocuments papers;
+    private final YearDocuments documents;
     private final YearSubmissionTexts text;
 
-    AnnualReportVoteLabels(YearDocuments papers, YearSubmissionTexts text) {
-        this.papers = papers;
+    AnnualReportVoteLabels(YearDocuments documents, YearSubmissionTexts text) {
+        this.documents = documents;
         this.text = text;
     }
 
     @Override
     public Map<Vote, String> of(UUID item) {
-        return papers.ofItem(item)
+        return documents.ofItem(item)
                 .filter(it -> it.kind() == YearDocument.Kind.REPORT)
                 .map(it -> EnumSet.complementOf(EnumSet.of(Vote.ABSTAIN)).stream()
                         .collect(Collectors.toMap(Function.identity(), vote -> text.say("operation.answer." + vote))))

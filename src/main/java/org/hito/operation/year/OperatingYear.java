@@ -65,15 +65,15 @@ public record OperatingYear(
     }
 
     /** Records the council's decision on the plan or the report, whichever was submitted. */
-    OperatingYear decided(Outcome decision, @Nullable String said, Instant at) {
+    OperatingYear decided(Outcome decision, @Nullable String newRemarks, Instant at) {
         if (status == YearStatus.PLANNING) {
             boolean approved = decision == Outcome.APPROVED || decision == Outcome.APPROVED_WITH_CONDITIONS;
             return approved
-                    ? with(YearStatus.APPROVED, reported, rests, goal, decision, said, at, closedAt)
-                    : with(status, reported, rests, goal, decision, said, approvedAt, closedAt);
+                    ? with(YearStatus.APPROVED, reported, rests, goal, decision, newRemarks, at, closedAt)
+                    : with(status, reported, rests, goal, decision, newRemarks, approvedAt, closedAt);
         }
         mustBe(YearStatus.REPORTED);
-        return with(status, reported, rests, goal, decision, said, approvedAt, closedAt);
+        return with(status, reported, rests, goal, decision, newRemarks, approvedAt, closedAt);
     }
 
     /** Throws unless the plan is approved and being carried out. */
@@ -187,7 +187,7 @@ public record OperatingYear(
             boolean resting,
             @Nullable String whatFor,
             @Nullable Outcome decision,
-            @Nullable String said,
+            @Nullable String newRemarks,
             @Nullable Instant approved,
             @Nullable Instant closed) {
         return new OperatingYear(
@@ -201,7 +201,7 @@ public record OperatingYear(
                 resting,
                 whatFor,
                 decision,
-                said,
+                newRemarks,
                 begunAt,
                 approved,
                 closed);

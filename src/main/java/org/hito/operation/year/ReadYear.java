@@ -26,7 +26,7 @@ public class ReadYear {
     private final FormEntries entries;
     private final EvaluationDesigns designs;
     private final CompareFirms compare;
-    private final FirmComparisonTexts words;
+    private final FirmComparisonTexts comparisonTexts;
     private final CommunityCalendar calendar;
     private final Clock clock;
     private final TeamAccess team;
@@ -37,7 +37,7 @@ public class ReadYear {
             FormEntries entries,
             EvaluationDesigns designs,
             CompareFirms compare,
-            FirmComparisonTexts words,
+            FirmComparisonTexts comparisonTexts,
             CommunityCalendar calendar,
             Clock clock,
             TeamAccess team,
@@ -46,7 +46,7 @@ public class ReadYear {
         this.entries = entries;
         this.designs = designs;
         this.compare = compare;
-        this.words = words;
+        this.comparisonTexts = comparisonTexts;
         this.calendar = calendar;
         this.clock = clock;
         this.team = team;
@@ -54,22 +54,22 @@ public class ReadYear {
     }
 
     public YearView of(OperatingYear operatingYear) {
-        List<FormEntry> told = entries.about(operatingYear.id().toString());
+        List<FormEntry> formEntries = entries.about(operatingYear.id().toString());
         // A year that is still under way has a report only if it was recalled.
-        JsonNode report = operatingYear.status() == YearStatus.APPROVED ? null : newest(told, "report-year");
-        YearView.Evaluation evaluation = evaluation(newest(told, "evaluate-year"));
+        JsonNode report = operatingYear.status() == YearStatus.APPROVED ? null : newest(formEntries, "report-year");
+        YearView.Evaluation evaluation = evaluation(newest(formEntries, "evaluate-year"));
         return new YearView(
                 operatingYear.number(),
                 operatingYear.goal(),
                 actions.of(operatingYear.id()),
-                quarters(operatingYear, told),
-                factors(newest(told, "review-factors")),
+                quarters(operatingYear, formEntries),
+                factors(newest(formEntries, "review-factors")),
                 evaluation,
                 report == null ? null : report.path("summary").asString(),
                 designed(operatingYear),
                 evaluation == null ? null : compared(operatingYear),
-                end(operatingYear, told),
-                ownSteps(operatingYear, told));
+                end(operatingYear, formEntries),
+                ownSteps(operatingYear, formEntries));
     }
 
     /** The year as it is submitted to a council. */
@@ -90,8 +90,8 @@ public class ReadYear {
     }
 
     /** The open items name debts of firms and unsubmitted projects, so only the team and auditors get them. */
-    private YearView.@Nullable Closure end(OperatingYear operatingYear, List<FormEntry> told) {
-        return told.stream()
+    private YearView.@Nullable Closure end(OperatingYear operatingYear, List<FormEntry> formEntries) {
+        return formEntries.stream()
                 .filter(it -> it.form().equals("close-in-order"))
                 .findFirst()
                 .map(it -> new YearView.Closure(
@@ -119,13 +119,13 @@ public class ReadYear {
 
     private List<YearView.IndicatorComparison> compared(OperatingYear operatingYear) {
         return compare.of(operatingYear.initiative(), operatingYear.number()).stream()
-                .map(it -> new YearView.IndicatorComparison(it.name(), words.said(it), words.trust(it)))
+                .map(it -> new YearView.IndicatorComparison(it.name(), comparisonTexts.said(it), comparisonTexts.trust(it)))
                 .toList();
     }
 
-    private List<YearView.Quarter> quarters(OperatingYear operatingYear, List<FormEntry> told) {
+    private List<YearView.Quarter> quarters(OperatingYear operatingYear, List<FormEntry> formEntries) {
         List<YearView.Quarter> quarters = new ArrayList<>();
-        told.stream()
+        formEntries.stream()
                 .filter(it -> it.form().equals("report-quarter"))
                 .forEach(it -> quarters.add(new YearView.Quarter(
                         operatingYear.period(quarters.size()).number(),
@@ -149,17 +149,17 @@ public class ReadYear {
         return rated;
     }
 
-    private static YearView.@Nullable Evaluation evaluation(@Nullable JsonNode told) {
-        return told == null
+    private static YearView.@Nullable Evaluation evaluation(@Nullable JsonNode formEntries) {
+        return formEntries == null
                 ? null
                 : new YearView.Evaluation(
-                        told.path("achieved").asString(""),
-                        told.path("results").asString(""),
-                        told.path("lessons").asString(""));
+                        formEntries.path("achieved").asString(""),
+                        formEntries.path("results").asString(""),
+                        formEntries.path("lessons").asString(""));
     }
 
-    private static @Nullable JsonNode newest(List<FormEntry> told, String form) {
-        return told.stream()
+    private static @Nullable JsonNode newest(List<FormEntry> formEntries, String form) {
+        return formEntries.stream()
                 .filter(it -> it.form().equals(form))
                 .reduce((earlier, later) -> later)
                 .<JsonNode>map(FormEntry::data)

@@ -133,7 +133,7 @@ public class ReportActionProgress
         List<YearAction> plan = actions.of(operatingYear.id());
         for (ActionMove move : moves(plan, ActionAccess.in(plan, id), progressReport)) {
             actions.change(move.after());
-            auditLog.record(ActionLog.changed(operatingYear, "operation.action-moved", move.before(), move.after())
+            auditLog.record(PlanActionAudit.changed(operatingYear, "operation.action-moved", move.before(), move.after())
                     .changed(
                             "end",
                             move.before().end().toString(),
@@ -169,7 +169,7 @@ public class ReportActionProgress
         start.freezeIfStarting(operatingYear, action, progress);
         YearAction reported = action.progressed(progress, note).begunBy(today.today());
         actions.change(reported);
-        auditLog.record(ActionLog.changed(operatingYear, event, action, reported)
+        auditLog.record(PlanActionAudit.changed(operatingYear, event, action, reported)
                 .with("owner", action.owner())
                 .with("progress", String.valueOf(progress))
                 .with("note", note));

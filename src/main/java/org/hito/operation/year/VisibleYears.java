@@ -32,7 +32,7 @@ public class VisibleYears {
     private final InitiativeAccess access;
     private final RoundAccess rounds;
     private final OperatingYearRepository operatingYearRepository;
-    private final YearDocuments papers;
+    private final YearDocuments documents;
     private final YearSubmissionTexts text;
     private final RecordCheck records;
     private final JsonMapper json;
@@ -42,7 +42,7 @@ public class VisibleYears {
             InitiativeAccess access,
             RoundAccess rounds,
             OperatingYearRepository operatingYearRepository,
-            YearDocuments papers,
+            YearDocuments documents,
             YearSubmissionTexts text,
             RecordCheck records,
             JsonMapper json,
@@ -50,7 +50,7 @@ public class VisibleYears {
         this.access = access;
         this.rounds = rounds;
         this.operatingYearRepository = operatingYearRepository;
-        this.papers = papers;
+        this.documents = documents;
         this.text = text;
         this.records = records;
         this.json = json;
@@ -79,7 +79,7 @@ public class VisibleYears {
     }
 
     public List<YearDocument> papers(OperatingYear operatingYear) {
-        return papers.of(operatingYear.id());
+        return documents.of(operatingYear.id());
     }
 
     /** A frozen document as its body received it. */
@@ -93,17 +93,17 @@ public class VisibleYears {
                 .filter(it -> it.number() == year)
                 .findFirst()
                 .orElseThrow(() -> new NotFound("problem.year-not-found"));
-        YearDocument paper = papers.of(of.id()).stream()
+        YearDocument document = documents.of(of.id()).stream()
                 .filter(it -> it.number() == number)
                 .findFirst()
                 .orElseThrow(() -> missing(of, number));
-        if (paper.item() != null) {
-            rounds.requireDocumentAccess(paper.item());
+        if (document.item() != null) {
+            rounds.requireDocumentAccess(document.item());
         }
         try {
-            return new FrozenDocument(paper, json.readValue(paper.content(), YearView.class), paper.intact());
+            return new FrozenDocument(document, json.readValue(document.content(), YearView.class), document.intact());
         } catch (JacksonException spoiled) {
-            throw YearDocumentChanged.unreadable(text.paper(paper.kind(), year));
+            throw YearDocumentChanged.unreadable(text.paper(document.kind(), year));
         }
     }
 
@@ -124,7 +124,7 @@ public class VisibleYears {
     }
 
     /** The document's title, in the reader's language. */
-    public String title(FrozenDocument paper) {
-        return text.paper(paper.paper().kind(), paper.year().year());
+    public String title(FrozenDocument document) {
+        return text.paper(document.paper().kind(), document.year().year());
     }
 }

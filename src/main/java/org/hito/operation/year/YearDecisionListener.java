@@ -15,19 +15,19 @@ import org.springframework.transaction.annotation.Transactional;
 class YearDecisionListener {
 
     private final OperatingYearRepository operatingYearRepository;
-    private final YearDocuments papers;
+    private final YearDocuments documents;
     private final AuditLog auditLog;
 
-    YearDecisionListener(OperatingYearRepository operatingYearRepository, YearDocuments papers, AuditLog auditLog) {
+    YearDecisionListener(OperatingYearRepository operatingYearRepository, YearDocuments documents, AuditLog auditLog) {
         this.operatingYearRepository = operatingYearRepository;
-        this.papers = papers;
+        this.documents = documents;
         this.auditLog = auditLog;
     }
 
     @EventListener
     @Transactional(propagation = Propagation.MANDATORY)
     public void on(RoundClosed event) {
-        papers.ofItem(event.item()).ifPresent(paper -> decided(paper.year(), event));
+        documents.ofItem(event.item()).ifPresent(document -> decided(document.year(), event));
     }
 
     private void decided(UUID id, RoundClosed event) {
@@ -39,10 +39,10 @@ class YearDecisionListener {
     }
 
     private static @Nullable String remarks(RoundClosed event) {
-        String said = event.remarks().stream()
+        String remarksText = event.remarks().stream()
                 .filter(it -> !it.grounds().isBlank())
                 .map(it -> it.institution() + ": " + it.grounds())
                 .collect(Collectors.joining("\n"));
-        return said.isEmpty() ? null : said;
+        return remarksText.isEmpty() ? null : remarksText;
     }
 }

@@ -66,12 +66,12 @@ class YearDocumentRecords implements RecordDeclaration {
     }
 
     private final AuditedRows rows;
-    private final YearDocuments papers;
+    private final YearDocuments documents;
     private final JdbcClient jdbc;
 
-    YearDocumentRecords(AuditedRows rows, YearDocuments papers, JdbcClient jdbc) {
+    YearDocumentRecords(AuditedRows rows, YearDocuments documents, JdbcClient jdbc) {
         this.rows = rows;
-        this.papers = papers;
+        this.documents = documents;
         this.jdbc = jdbc;
     }
 
@@ -92,7 +92,7 @@ class YearDocumentRecords implements RecordDeclaration {
     }
 
     private Comparison comparison(Recipient recipient) {
-        Rows there = rows.of(
+        Rows delegate = rows.of(
                 "{id}",
                 PATH,
                 """
@@ -107,8 +107,8 @@ class YearDocumentRecords implements RecordDeclaration {
                         List.of(recipient.id),
                         List.of(PAPERS),
                         Match.EACH,
-                        new SubmittedDocumentRows(there, recipient),
-                        (event, told) -> ofYears(told))
+                        new SubmittedDocumentRows(delegate, recipient),
+                        (event, logged) -> ofYears(logged))
                 .since(PAPERS)
                 .alwaysEntered();
     }
@@ -141,24 +141,24 @@ class YearDocumentRecords implements RecordDeclaration {
     }
 
     /** Keeps only annual plans and reports, because bodies also receive other documents. */
-    private @Nullable Object ofYears(@Nullable Object told) {
-        return told instanceof List<?> given
+    private @Nullable Object ofYears(@Nullable Object logged) {
+        return logged instanceof List<?> given
                 ? given.stream()
-                        .filter(it -> it instanceof Map<?, ?> paper && papers.handles(String.valueOf(paper.get(PATH))))
+                        .filter(it -> it instanceof Map<?, ?> paper && documents.handles(String.valueOf(paper.get(PATH))))
                         .map(it -> (Map<?, ?>) it)
                         .map(it ->
                                 Map.of(PATH, String.valueOf(it.get(PATH)), "sha256", String.valueOf(it.get("sha256"))))
                         .findFirst()
                         .orElse(null)
-                : told;
+                : logged;
     }
 
     /** Reads the hashes of an audit entry that has them only in its leaf. */
     private static final class LegacyHashReading implements Reading {
 
         @Override
-        public @Nullable Object of(String event, @Nullable Object told) {
-            return told instanceof Map<?, ?> papers ? List.copyOf(papers.values()) : told;
+        public @Nullable Object of(String event, @Nullable Object logged) {
+            return logged instanceof Map<?, ?> documents ? List.copyOf(documents.values()) : logged;
         }
 
         @Override
@@ -170,27 +170,27 @@ class YearDocumentRecords implements RecordDeclaration {
     /** Reports a deleted document at its former path, which the matter or consultation still stores. */
     private final class SubmittedDocumentRows implements Rows {
 
-        private final Rows there;
+        private final Rows delegate;
         private final Recipient recipient;
 
-        SubmittedDocumentRows(Rows there, Recipient recipient) {
-            this.there = there;
+        SubmittedDocumentRows(Rows delegate, Recipient recipient) {
+            this.delegate = delegate;
             this.recipient = recipient;
         }
 
         @Override
         public List<Row> all() {
-            return there.all();
+            return delegate.all();
         }
 
         @Override
         public List<Row> of(Set<AuditStream> histories) {
-            return there.of(histories);
+            return delegate.of(histories);
         }
 
         @Override
         public List<Row> of(Share share) {
-            return there.of(share);
+            return delegate.of(share);
         }
 
         @Override

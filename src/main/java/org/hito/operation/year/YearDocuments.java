@@ -63,17 +63,17 @@ class YearDocuments implements FrozenDocuments, FrozenDocumentRenderer {
 
     @Override
     public Optional<String> text(String path) {
-        Matcher paper = LIES.matcher(path);
-        return paper.matches()
+        Matcher yearDocument = LIES.matcher(path);
+        return yearDocument.matches()
                 ? jdbc.sql(
                                 """
                                 SELECT p.content FROM operation_paper p JOIN operation_year y ON y.id = p.year
                                 WHERE y.initiative = ? AND y.year = ? AND p.number = ?
                                 """)
                         .params(
-                                UUID.fromString(paper.group(1)),
-                                Integer.valueOf(paper.group(2)),
-                                Integer.valueOf(paper.group(3)))
+                                UUID.fromString(yearDocument.group(1)),
+                                Integer.valueOf(yearDocument.group(2)),
+                                Integer.valueOf(yearDocument.group(3)))
                         .query(String.class)
                         .optional()
                 : Optional.empty();
@@ -115,21 +115,21 @@ class YearDocuments implements FrozenDocuments, FrozenDocumentRenderer {
                 .list();
     }
 
-    void freeze(YearDocument paper) {
+    void freeze(YearDocument yearDocument) {
         jdbc.sql(
                         """
                         INSERT INTO operation_paper (id, year, kind, number, item, request, content, sha256, at)
                         VALUES (:id, :year, :kind, :number, :item, :request, :content, :sha256, :at)
                         """)
-                .param("id", paper.id())
-                .param("year", paper.year())
-                .param("kind", paper.kind().name())
-                .param("number", paper.number())
-                .param("item", paper.item())
-                .param("request", paper.request())
-                .param("content", paper.content())
-                .param("sha256", paper.sha256())
-                .param("at", Timestamp.from(paper.at()))
+                .param("id", yearDocument.id())
+                .param("year", yearDocument.year())
+                .param("kind", yearDocument.kind().name())
+                .param("number", yearDocument.number())
+                .param("item", yearDocument.item())
+                .param("request", yearDocument.request())
+                .param("content", yearDocument.content())
+                .param("sha256", yearDocument.sha256())
+                .param("at", Timestamp.from(yearDocument.at()))
                 .update();
     }
 }

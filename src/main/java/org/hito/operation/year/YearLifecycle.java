@@ -72,8 +72,8 @@ public class YearLifecycle {
                 .map(it -> it.progressed(before.getOrDefault(it.name(), 0), null))
                 .toList();
         actions.plan(id, plan);
-        replaced.forEach(it -> auditLog.record(ActionLog.about(operatingYear, ActionLog.REMOVED, it)));
-        plan.forEach(it -> auditLog.record(ActionLog.added(operatingYear, ActionLog.PLANNED, it)));
+        replaced.forEach(it -> auditLog.record(PlanActionAudit.about(operatingYear, PlanActionAudit.REMOVED, it)));
+        plan.forEach(it -> auditLog.record(PlanActionAudit.added(operatingYear, PlanActionAudit.PLANNED, it)));
         events.publishEvent(ActionsContinued.match(replaced.isEmpty() ? unfinished : replaced, planned));
     }
 
@@ -89,20 +89,20 @@ public class YearLifecycle {
 
     /** Records the progress of each action, given in the order of the plan. Returns the {@link ReportingPeriod#countdown}. */
     @Transactional(propagation = Propagation.MANDATORY)
-    public int reportPeriod(UUID id, List<Progress> told) {
+    public int reportPeriod(UUID id, List<Progress> progressReports) {
         OperatingYear operatingYear = operatingYearRepository.change(id, OperatingYear::quarterReported);
         List<YearAction> plan = new ArrayList<>(actions.of(id));
         List<UUID> begun = new ArrayList<>();
         // An action may have been added since the report was validated.
-        for (int i = 0; i < Math.min(plan.size(), told.size()); i++) {
+        for (int i = 0; i < Math.min(plan.size(), progressReports.size()); i++) {
             YearAction action = plan.get(i);
-            Progress now = told.get(i);
+            Progress now = progressReports.get(i);
             if (now.percent() != action.progress() || now.note() != null) {
                 start.freezeIfStarting(operatingYear, action, now.percent());
                 YearAction reported =
                         action.progressed(now.percent(), now.note()).begunBy(calendar.today());
                 actions.change(reported);
-                auditLog.record(ActionLog.changed(operatingYear, ActionLog.REPORTED, action, reported)
+                auditLog.record(PlanActionAudit.changed(operatingYear, PlanActionAudit.REPORTED, action, reported)
                         .with("progress", String.valueOf(now.percent())));
             }
             if (action.ahead() && now.percent() > 0) {

@@ -55,9 +55,9 @@ public class YearRecords implements RecordDeclaration {
             List.of(Amendable.annulledOnly(ImportedPlans.TYPE, "operation_year", REMOVED)), (event, value) -> value);
 
     private final AuditedRows rows;
-    private final ActionLog actions;
+    private final PlanActionAudit actions;
 
-    YearRecords(AuditedRows rows, ActionLog actions) {
+    YearRecords(AuditedRows rows, PlanActionAudit actions) {
         this.rows = rows;
         this.actions = actions;
     }
@@ -89,10 +89,10 @@ public class YearRecords implements RecordDeclaration {
                 .parts("operation_action")
                 .readableBy(READERS)
                 .events(
-                        ActionLog.CARRIED_OVER,
-                        ActionLog.PLANNED,
-                        ActionLog.REMOVED,
-                        ActionLog.REPORTED,
+                        PlanActionAudit.CARRIED_OVER,
+                        PlanActionAudit.PLANNED,
+                        PlanActionAudit.REMOVED,
+                        PlanActionAudit.REPORTED,
                         "operation.action-added",
                         "operation.action-did-not-wait",
                         "operation.action-link-made",
@@ -115,7 +115,7 @@ public class YearRecords implements RecordDeclaration {
                 .comparedBy(() ->
                         comparisons().stream().map(it -> it.amendedBy(REMOVALS)).toList())
                 .comparedBy(actions::comparisons)
-                .with(new Baseline(ActionLog.KIND, actions::baseline))
+                .with(new Baseline(PlanActionAudit.KIND, actions::baseline))
                 .shownOn(YearRecords::actionsOn));
     }
 
@@ -123,7 +123,7 @@ public class YearRecords implements RecordDeclaration {
     private static Optional<DisplayedRecords> actionsOn(String page) {
         Matcher year = YEAR_PAGE.matcher(page);
         return year.matches()
-                ? Ids.find(year.group(1)).map(it -> new DisplayedRecords(AuditStream.initiative(it), Set.of(ActionLog.KIND)))
+                ? Ids.find(year.group(1)).map(it -> new DisplayedRecords(AuditStream.initiative(it), Set.of(PlanActionAudit.KIND)))
                 : Optional.empty();
     }
 

@@ -38,7 +38,7 @@ class YearSubmissionTexts implements TitleTemplates {
                 "operation.item.more",
                 "operation.item.done",
                 "operation.item.outcomes",
-                YearWaivers.LINE);
+                WaivedStepsNote.LINE);
     }
 
     @Override

@@ -32,7 +32,7 @@ import tools.jackson.databind.json.JsonMapper;
 public class YearSubmissions {
 
     private final OperatingYearRepository operatingYearRepository;
-    private final YearDocuments papers;
+    private final YearDocuments documents;
     private final ReadYear read;
     private final YearSubmissionTexts text;
     private final Initiatives initiatives;
@@ -43,11 +43,11 @@ public class YearSubmissions {
     private final WorkingDays days;
     private final JsonMapper json;
     private final Clock clock;
-    private final YearWaivers waivers;
+    private final WaivedStepsNote waivers;
 
     YearSubmissions(
             OperatingYearRepository operatingYearRepository,
-            YearDocuments papers,
+            YearDocuments documents,
             ReadYear read,
             YearSubmissionTexts text,
             Initiatives initiatives,
@@ -58,9 +58,9 @@ public class YearSubmissions {
             WorkingDays days,
             JsonMapper json,
             Clock clock,
-            YearWaivers waivers) {
+            WaivedStepsNote waivers) {
         this.operatingYearRepository = operatingYearRepository;
-        this.papers = papers;
+        this.documents = documents;
         this.read = read;
         this.text = text;
         this.initiatives = initiatives;
@@ -114,14 +114,14 @@ public class YearSubmissions {
         return item(year, draft(year, Kind.REPORT, report), text.report(report));
     }
 
-    private UUID item(OperatingYear year, Draft draft, String told) {
+    private UUID item(OperatingYear year, Draft draft, String description) {
         Initiative initiative = initiatives.get(year.initiative());
         UUID body = initiative.body();
         if (body == null) {
             throw new StateConflict("problem.no-deciding-body");
         }
         int submission = 1
-                + (int) papers.of(year.id()).stream()
+                + (int) documents.of(year.id()).stream()
                         .filter(it -> it.kind() == draft.kind && it.item() != null)
                         .count();
         UUID item = openItem.execute(new Question(
@@ -131,7 +131,7 @@ public class YearSubmissions {
                 null,
                 submission,
                 text.title(draft.kind, initiative.name(), year.number()),
-                told + waivers.lines(initiative.id()),
+                description + waivers.lines(initiative.id()),
                 List.of(draft.paper),
                 firms(initiative.id()),
                 initiative.directing()));
@@ -143,15 +143,15 @@ public class YearSubmissions {
     private List<String> firms(UUID initiative) {
         return register.of(initiative).stream()
                 .map(RegisteredParticipant::actor)
-                .filter(actor -> actor.kind() == ActorKind.FIRM)
-                .map(actor -> actor.name())
+                .filter(participant -> participant.kind() == ActorKind.FIRM)
+                .map(participant -> participant.name())
                 .toList();
     }
 
     private record Draft(OperatingYear year, Kind kind, int number, String content, ItemDocument paper) {}
 
     private Draft draft(OperatingYear year, Kind kind, YearView view) {
-        int number = papers.of(year.id()).size() + 1;
+        int number = documents.of(year.id()).size() + 1;
         String content = CanonicalJson.of(json.valueToTree(view));
         String href = "/initiatives/%s/years/%d/papers/%d".formatted(year.initiative(), year.number(), number);
         return new Draft(
@@ -163,7 +163,7 @@ public class YearSubmissions {
     }
 
     private void freeze(Draft draft, @Nullable UUID item, @Nullable UUID request) {
-        papers.freeze(new YearDocument(
+        documents.freeze(new YearDocument(
                 UUID.randomUUID(),
                 draft.year.id(),
                 draft.kind,

@@ -103,8 +103,8 @@ public record YearView(
         return actions.stream().filter(YearAction::done).count();
     }
 
-    YearView reported(String told) {
-        return new YearView(year, goal, actions, quarters, factors, evaluation, told, design, compared, end, steps);
+    YearView reported(String newReport) {
+        return new YearView(year, goal, actions, quarters, factors, evaluation, newReport, design, compared, end, steps);
     }
 
     YearView withSteps(List<DoneStep> done) {

@@ -99,7 +99,7 @@ class ContinuityPages {
 
     private String done(
             String id,
-            String notice,
+            String flashMessage,
             HttpServletResponse response,
             Model model,
             RedirectAttributes flash,
@@ -112,7 +112,7 @@ class ContinuityPages {
             model.addAttribute("errors", invalid.errors());
             return show(initiative, model);
         }
-        flash.addFlashAttribute("notice", notice);
+        flash.addFlashAttribute("notice", flashMessage);
         flash.addFlashAttribute("noticeTone", "good");
         return "redirect:/initiatives/" + initiative + "/continuity";
     }

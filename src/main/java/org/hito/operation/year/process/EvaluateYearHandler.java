@@ -20,19 +20,19 @@ class EvaluateYearHandler implements FormHandler<EvaluateYearForm> {
 
     private final OperatingYearRepository operatingYearRepository;
     private final EvaluationDesigns designs;
-    private final EvaluationDesignFormatter words;
+    private final EvaluationDesignFormatter designFormatter;
     private final MessageSource messages;
     private final JsonMapper json;
 
     EvaluateYearHandler(
             OperatingYearRepository operatingYearRepository,
             EvaluationDesigns designs,
-            EvaluationDesignFormatter words,
+            EvaluationDesignFormatter designFormatter,
             MessageSource messages,
             JsonMapper json) {
         this.operatingYearRepository = operatingYearRepository;
         this.designs = designs;
-        this.words = words;
+        this.designFormatter = designFormatter;
         this.messages = messages;
         this.json = json;
     }
@@ -41,7 +41,7 @@ class EvaluateYearHandler implements FormHandler<EvaluateYearForm> {
     public FormPrefill prefill(TaskFacts task) {
         OperatingYear operatingYear = operatingYearRepository.get(UUID.fromString(task.businessKey()));
         String design = designs.last(operatingYear.initiative())
-                .map(words::format)
+                .map(designFormatter::format)
                 .orElseGet(
                         () -> messages.getMessage("operation.design.missing", null, LocaleContextHolder.getLocale()));
         return FormPrefill.of(json.createObjectNode().put("design", design).put("goal", operatingYear.goal()));

@@ -70,7 +70,7 @@ class YearTasks implements TaskScopes, TaskSubjects {
     /** Labels a quarterly report task with its own quarter, even after later reports. */
     @Override
     public Map<String, String> ofTasks(Collection<TaskRow> tasks) {
-        Map<String, String> told = new HashMap<>(TaskSubjects.super.ofTasks(tasks));
+        Map<String, String> subjects = new HashMap<>(TaskSubjects.super.ofTasks(tasks));
         List<TaskRow> reports =
                 tasks.stream().filter(it -> it.form().equals(REPORT)).toList();
         if (!reports.isEmpty()) {
@@ -84,9 +84,9 @@ class YearTasks implements TaskScopes, TaskSubjects {
                             .collect(Collectors.toMap(OperatingYear::id, it -> it));
             Map<String, Integer> before = reported(reports);
             reports.forEach(it ->
-                    told.put(it.id(), periodLabel(Objects.requireNonNull(known.get(year(it))), before.get(it.id()))));
+                    subjects.put(it.id(), periodLabel(Objects.requireNonNull(known.get(year(it))), before.get(it.id()))));
         }
-        return told;
+        return subjects;
     }
 
     /** For each completed report, the number of reports before it. An open report is the next one and is omitted. */

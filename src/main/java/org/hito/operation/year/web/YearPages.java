@@ -120,9 +120,9 @@ class YearPages {
                 "mayAddAction",
                 operatingYear.status() == YearStatus.APPROVED
                         && commands.permits(AddAction.class, initiatives.get(initiative)));
-        List<YearDocument> papers = years.papers(operatingYear);
-        model.addAttribute("papers", papers);
-        model.addAttribute("conditions", conditions(initiative, papers));
+        List<YearDocument> documents = years.papers(operatingYear);
+        model.addAttribute("papers", documents);
+        model.addAttribute("conditions", conditions(initiative, documents));
         model.addAttribute(
                 "designs",
                 operatingYear.status() != YearStatus.CLOSED
@@ -142,9 +142,9 @@ class YearPages {
     }
 
     /** The conditions attached to the approval of the plan or report, as far as the reader may see them. */
-    private List<TrackedCondition> conditions(UUID initiative, List<YearDocument> papers) {
+    private List<TrackedCondition> conditions(UUID initiative, List<YearDocument> documents) {
         Set<UUID> items =
-                papers.stream().map(YearDocument::item).filter(Objects::nonNull).collect(Collectors.toSet());
+                documents.stream().map(YearDocument::item).filter(Objects::nonNull).collect(Collectors.toSet());
         return items.isEmpty()
                 ? List.of()
                 : PageOf.all(after -> conditions.page(

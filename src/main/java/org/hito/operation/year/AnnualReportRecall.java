@@ -12,14 +12,14 @@ import org.springframework.stereotype.Component;
  * back by the council, because the process would then close the year.
  */
 @Component
-class ReportRecall implements Recallable {
+class AnnualReportRecall implements Recallable {
 
-    private final YearDocuments papers;
+    private final YearDocuments documents;
     private final OperatingYearRepository operatingYearRepository;
     private final AuditLog auditLog;
 
-    ReportRecall(YearDocuments papers, OperatingYearRepository operatingYearRepository, AuditLog auditLog) {
-        this.papers = papers;
+    AnnualReportRecall(YearDocuments documents, OperatingYearRepository operatingYearRepository, AuditLog auditLog) {
+        this.documents = documents;
         this.operatingYearRepository = operatingYearRepository;
         this.auditLog = auditLog;
     }
@@ -27,7 +27,7 @@ class ReportRecall implements Recallable {
     @Override
     public boolean covers(Item item) {
         return item.kind() == ItemKind.YEAR
-                && papers.ofItem(item.id())
+                && documents.ofItem(item.id())
                         .filter(it -> it.kind() == YearDocument.Kind.REPORT)
                         .isPresent();
     }
@@ -35,7 +35,7 @@ class ReportRecall implements Recallable {
     @Override
     public void recalled(Item item, String grounds) {
         OperatingYear operatingYear = operatingYearRepository.change(
-                papers.ofItem(item.id()).orElseThrow().year(), OperatingYear::reportRecalled);
+                documents.ofItem(item.id()).orElseThrow().year(), OperatingYear::reportRecalled);
         auditLog.record(YearAuditWriter.of(operatingYear, YearRecords.REPORT_RECALLED)
                 .with("item", item.id().toString())
                 .with("grounds", grounds));

@@ -25,7 +25,7 @@ import org.springframework.stereotype.Component;
  * look right.
  */
 @Component
-class ActionLog {
+class PlanActionAudit {
 
     static final String KIND = "plan-action";
     static final String PLANNED = "operation.action-planned";
@@ -80,7 +80,7 @@ class ActionLog {
     private final AuditedRows rows;
     private final RecordedBaselines baselines;
 
-    ActionLog(AuditedRows rows, RecordedBaselines baselines) {
+    PlanActionAudit(AuditedRows rows, RecordedBaselines baselines) {
         this.rows = rows;
         this.baselines = baselines;
     }
@@ -114,7 +114,7 @@ class ActionLog {
 
     /** Earlier releases logged neither the id of an action nor all changes of its progress. */
     List<AuditEntry> baseline() {
-        return stored().all().stream().map(ActionLog::carriedOver).toList();
+        return stored().all().stream().map(PlanActionAudit::carriedOver).toList();
     }
 
     private static AuditEntry carriedOver(Comparison.Row row) {
@@ -127,7 +127,7 @@ class ActionLog {
 
     /** Before the baseline, an action without an entry is no difference. */
     List<Comparison> comparisons() {
-        Comparison actions = new Comparison(KIND, EVENTS, List.of(ID), COMPARED, Match.LAST, stored(), ActionLog::read)
+        Comparison actions = new Comparison(KIND, EVENTS, List.of(ID), COMPARED, Match.LAST, stored(), PlanActionAudit::read)
                 .since(COMPARED.toArray(String[]::new));
         return List.of(baselines.names().contains(KIND) ? actions.alwaysEntered() : actions);
     }

@@ -15,11 +15,11 @@ import org.springframework.stereotype.Component;
  * this module because no lower one knows both.
  */
 @Component
-class StartingPointRecords implements RecordDeclaration {
+class BaselineRecords implements RecordDeclaration {
 
     private final AuditedRows rows;
 
-    StartingPointRecords(AuditedRows rows) {
+    BaselineRecords(AuditedRows rows) {
         this.rows = rows;
     }
 

@@ -13,15 +13,15 @@ import org.springframework.stereotype.Component;
  * recused for a conflict of interest.
  */
 @Component
-class FilesOfYears implements ReadGrant {
+class AnnualPlanFileAccess implements ReadGrant {
 
-    private final YearDocuments papers;
+    private final YearDocuments documents;
     private final Initiatives initiatives;
     private final InitiativeAccess access;
     private final RoundAccess rounds;
 
-    FilesOfYears(YearDocuments papers, Initiatives initiatives, InitiativeAccess access, RoundAccess rounds) {
-        this.papers = papers;
+    AnnualPlanFileAccess(YearDocuments documents, Initiatives initiatives, InitiativeAccess access, RoundAccess rounds) {
+        this.documents = documents;
         this.initiatives = initiatives;
         this.access = access;
         this.rounds = rounds;
@@ -29,7 +29,7 @@ class FilesOfYears implements ReadGrant {
 
     @Override
     public boolean mayRead(DocumentView document) {
-        List<YearDocument> naming = papers.naming(document.initiative(), document.id());
+        List<YearDocument> naming = documents.naming(document.initiative(), document.id());
         return !naming.isEmpty()
                 && access.sight(initiatives.get(document.initiative())).submittedOnly()
                 && naming.stream()

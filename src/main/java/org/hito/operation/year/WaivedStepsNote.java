@@ -15,7 +15,7 @@ import org.springframework.stereotype.Component;
  * next annual plan or report, because an operating initiative submits no other document that would list them.
  */
 @Component
-class YearWaivers {
+class WaivedStepsNote {
 
     static final String LINE = "migration.waiver-line";
 
@@ -23,7 +23,7 @@ class YearWaivers {
     private final YearSubmissionTexts text;
     private final JdbcClient jdbc;
 
-    YearWaivers(StepWaivers waivers, YearSubmissionTexts text, JdbcClient jdbc) {
+    WaivedStepsNote(StepWaivers waivers, YearSubmissionTexts text, JdbcClient jdbc) {
         this.waivers = waivers;
         this.text = text;
         this.jdbc = jdbc;

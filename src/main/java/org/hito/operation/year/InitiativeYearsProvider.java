@@ -8,12 +8,12 @@ import org.springframework.stereotype.Component;
 
 /** Gives other modules an initiative's operating years, and the unfinished actions of its current annual plan. */
 @Component
-class ThisYear implements InitiativeYears {
+class InitiativeYearsProvider implements InitiativeYears {
 
     private final OperatingYearRepository operatingYearRepository;
     private final YearActions actions;
 
-    ThisYear(OperatingYearRepository operatingYearRepository, YearActions actions) {
+    InitiativeYearsProvider(OperatingYearRepository operatingYearRepository, YearActions actions) {
         this.operatingYearRepository = operatingYearRepository;
         this.actions = actions;
     }

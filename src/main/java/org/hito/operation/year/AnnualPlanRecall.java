@@ -11,14 +11,14 @@ import org.springframework.stereotype.Component;
  * sent it back.
  */
 @Component
-class PlanRecall implements Recallable {
+class AnnualPlanRecall implements Recallable {
 
-    private final YearDocuments papers;
+    private final YearDocuments documents;
     private final OperatingYearRepository operatingYearRepository;
     private final AuditLog auditLog;
 
-    PlanRecall(YearDocuments papers, OperatingYearRepository operatingYearRepository, AuditLog auditLog) {
-        this.papers = papers;
+    AnnualPlanRecall(YearDocuments documents, OperatingYearRepository operatingYearRepository, AuditLog auditLog) {
+        this.documents = documents;
         this.operatingYearRepository = operatingYearRepository;
         this.auditLog = auditLog;
     }
@@ -26,7 +26,7 @@ class PlanRecall implements Recallable {
     @Override
     public boolean covers(Item item) {
         return item.kind() == ItemKind.YEAR
-                && papers.ofItem(item.id())
+                && documents.ofItem(item.id())
                         .filter(it -> it.kind() == YearDocument.Kind.PLAN)
                         .isPresent();
     }
@@ -34,7 +34,7 @@ class PlanRecall implements Recallable {
     @Override
     public void recalled(Item item, String grounds) {
         OperatingYear operatingYear = operatingYearRepository.get(
-                papers.ofItem(item.id()).orElseThrow().year());
+                documents.ofItem(item.id()).orElseThrow().year());
         auditLog.record(YearAuditWriter.of(operatingYear, YearRecords.PLAN_RECALLED)
                 .with("item", item.id().toString())
                 .with("grounds", grounds));

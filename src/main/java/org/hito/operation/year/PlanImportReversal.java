@@ -28,7 +28,7 @@ import org.springframework.stereotype.Component;
  * planned again.
  */
 @Component
-class PlanReversal implements ImportReversal {
+class PlanImportReversal implements ImportReversal {
 
     private static final Set<String> PARTS = Set.of("operation_action");
 
@@ -43,7 +43,7 @@ class PlanReversal implements ImportReversal {
     private final MessageSource texts;
     private final AuditLog auditLog;
 
-    PlanReversal(
+    PlanImportReversal(
             OperatingYearRepository operatingYearRepository,
             YearActions actions,
             BeginYear beginYear,
@@ -86,7 +86,7 @@ class PlanReversal implements ImportReversal {
                     || plan.stream().anyMatch(it -> removal.isUsed("operation_action", Set.of(), it.id()))) {
                 kept.put(operatingYear.id(), KeptReason.USED);
             } else {
-                plan.forEach(it -> auditLog.record(ActionLog.about(operatingYear, ActionLog.REMOVED, it)));
+                plan.forEach(it -> auditLog.record(PlanActionAudit.about(operatingYear, PlanActionAudit.REMOVED, it)));
                 auditLog.record(ImportedPlans.removed(operatingYear).with("grounds", grounds));
                 if (replaced == null) {
                     removal.removeIfUnused("operation_year", PARTS, operatingYear.id());
@@ -101,9 +101,9 @@ class PlanReversal implements ImportReversal {
     /** The import logged one entry for each action. */
     private boolean isChanged(OperatingYear operatingYear, List<YearAction> plan) {
         Map<String, String> ids =
-                plan.stream().collect(Collectors.toMap(it -> it.id().toString(), it -> ActionLog.ID));
+                plan.stream().collect(Collectors.toMap(it -> it.id().toString(), it -> PlanActionAudit.ID));
         return history.about(AuditStream.initiative(operatingYear.initiative()), ids, true, null, 1).items().stream()
-                .anyMatch(it -> !it.event().equals(ActionLog.PLANNED));
+                .anyMatch(it -> !it.event().equals(PlanActionAudit.PLANNED));
     }
 
     private void restore(OperatingYear operatingYear, int number) {

@@ -23,7 +23,7 @@ import org.springframework.stereotype.Component;
  * initiative's years.
  */
 @Component
-class YearAside implements TaskAside {
+class YearTaskSidebar implements TaskAside {
 
     private static final String EVALUATION = "evaluate-year";
     private static final String QUARTER = "report-quarter";
@@ -33,17 +33,17 @@ class YearAside implements TaskAside {
     private final ActionBaselines start;
     private final IndicatorSummaries indicators;
     private final CompareFirms compare;
-    private final FirmComparisonTexts words;
+    private final FirmComparisonTexts comparisonTexts;
     private final EvaluationDesigns designs;
     private final MessageSource messages;
 
-    YearAside(
+    YearTaskSidebar(
             OperatingYearRepository operatingYearRepository,
             YearActions actions,
             ActionBaselines start,
             IndicatorSummaries indicators,
             CompareFirms compare,
-            FirmComparisonTexts words,
+            FirmComparisonTexts comparisonTexts,
             EvaluationDesigns designs,
             MessageSource messages) {
         this.operatingYearRepository = operatingYearRepository;
@@ -51,7 +51,7 @@ class YearAside implements TaskAside {
         this.start = start;
         this.indicators = indicators;
         this.compare = compare;
-        this.words = words;
+        this.comparisonTexts = comparisonTexts;
         this.designs = designs;
         this.messages = messages;
     }
@@ -62,19 +62,19 @@ class YearAside implements TaskAside {
             return List.of();
         }
         OperatingYear operatingYear = operatingYearRepository.get(UUID.fromString(task.businessKey()));
-        List<Line> said = new ArrayList<>();
+        List<Line> remarkLines = new ArrayList<>();
         operatingYearRepository.lastRemarks(operatingYear).ifPresent(remarks -> remarks.lines()
-                .forEach(line -> said.add(new Line(line, null, null))));
-        List<Section> beside = new ArrayList<>();
+                .forEach(line -> remarkLines.add(new Line(line, null, null))));
+        List<Section> sections = new ArrayList<>();
         if (EVALUATION.equals(task.form())) {
-            beside.add(designed(operatingYear));
-            beside.add(new Section(
+            sections.add(designed(operatingYear));
+            sections.add(new Section(
                     text("operation.indicators"),
                     true,
                     indicators.of(operatingYear).stream()
                             .map(it -> new Line(it.name(), it.said(), it.path()))
                             .toList()));
-            beside.add(compared(operatingYear));
+            sections.add(compared(operatingYear));
         }
         if (QUARTER.equals(task.form())) {
             List<Line> missing = actions.of(operatingYear.id()).stream()
@@ -82,10 +82,10 @@ class YearAside implements TaskAside {
                     .distinct()
                     .map(it -> new Line(it.indicator(), text("operation.baseline.say"), it.path()))
                     .toList();
-            beside.add(new Section(text("operation.baseline.missing"), true, missing));
+            sections.add(new Section(text("operation.baseline.missing"), true, missing));
         }
-        beside.addAll(List.of(
-                new Section(text("operation.aside.remarks"), true, said),
+        sections.addAll(List.of(
+                new Section(text("operation.aside.remarks"), true, remarkLines),
                 new Section(
                         text("operation.aside.years"),
                         true,
@@ -93,7 +93,7 @@ class YearAside implements TaskAside {
                                 text("operation.aside.read"),
                                 null,
                                 "/initiatives/" + operatingYear.initiative() + "/years")))));
-        return beside;
+        return sections;
     }
 
     /** Links to the evaluation design, or prompts for one if it is missing. */
@@ -110,7 +110,7 @@ class YearAside implements TaskAside {
         String path =
                 "/initiatives/" + operatingYear.initiative() + "/results/comparison?year=" + operatingYear.number();
         List<Line> lines = new ArrayList<>(compare.of(operatingYear.initiative(), operatingYear.number()).stream()
-                .map(it -> new Line(it.name(), words.said(it) + " " + words.trust(it), path))
+                .map(it -> new Line(it.name(), comparisonTexts.said(it) + " " + comparisonTexts.trust(it), path))
                 .toList());
         if (lines.isEmpty()) {
             lines.add(new Line(text("results.comparison.empty"), text("results.comparison.empty.text"), path));
