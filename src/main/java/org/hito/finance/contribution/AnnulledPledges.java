@@ -9,7 +9,7 @@ import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Comparison;
 import org.hito.initiative.TeamAccess;
-import org.hito.organisation.correction.AnnulledUses;
+import org.hito.organisation.correction.AnnulledOrganisationReferences;
 import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -19,7 +19,7 @@ import org.springframework.stereotype.Component;
  * the audit log and in views of past dates.
  */
 @Component
-class AnnulledPledges implements AnnulledUses {
+class AnnulledPledges implements AnnulledOrganisationReferences {
 
     static final String REMOVED = "actor.contribution-removed";
 

@@ -15,7 +15,7 @@ import org.hito.firms.attendance.AttendanceList.AttendanceChange;
 import org.hito.firms.event.FirmEvent;
 import org.hito.firms.event.FirmEvents;
 import org.hito.firms.event.Guest;
-import org.hito.organisation.enrolment.ListEnrolment;
+import org.hito.organisation.enrolment.BulkEnrolment;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.OrganisationBatches;
@@ -49,14 +49,14 @@ public class AttendanceMatcher {
 
     private final OrganisationColumns columns;
     private final OrganisationBatches register;
-    private final ListEnrolment enrolment;
+    private final BulkEnrolment enrolment;
     private final FirmEvents firmEvents;
     private final MessageSource texts;
 
     AttendanceMatcher(
             OrganisationColumns columns,
             OrganisationBatches register,
-            ListEnrolment enrolment,
+            BulkEnrolment enrolment,
             FirmEvents firmEvents,
             MessageSource texts) {
         this.columns = columns;

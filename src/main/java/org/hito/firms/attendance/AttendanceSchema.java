@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.hito.organisation.enrolment.ListEnrolment;
+import org.hito.organisation.enrolment.BulkEnrolment;
 import org.hito.organisation.sheet.Column;
 import org.hito.organisation.sheet.OrganisationColumns;
 import org.hito.spreadsheet.mapping.Answers;
@@ -85,8 +85,8 @@ class AttendanceSchema implements ImportSchema {
 
     @Override
     public List<Message> problems(MappedSheet sheet) {
-        return sheet.sheet().lines().size() > ListEnrolment.MAX_ORGANISATIONS
-                ? List.of(Message.of("attendance.too-many", ListEnrolment.MAX_ORGANISATIONS))
+        return sheet.sheet().lines().size() > BulkEnrolment.MAX_ORGANISATIONS
+                ? List.of(Message.of("attendance.too-many", BulkEnrolment.MAX_ORGANISATIONS))
                 : List.of();
     }
 

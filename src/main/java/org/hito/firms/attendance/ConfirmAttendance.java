@@ -16,7 +16,7 @@ import org.hito.firms.event.FirmEvent;
 import org.hito.firms.event.FirmEvents;
 import org.hito.firms.event.ImportedGuests;
 import org.hito.organisation.correction.ImportedOrganisations;
-import org.hito.organisation.enrolment.ListEnrolment;
+import org.hito.organisation.enrolment.BulkEnrolment;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.OrganisationBatches;
 import org.hito.platform.NotFound;
@@ -46,7 +46,7 @@ class ConfirmAttendance implements ButtonCommand<Upload, ConfirmAttendance.Impor
     private final UploadStore uploads;
     private final OrganisationBatches register;
     private final ImportedOrganisations organisations;
-    private final ListEnrolment enrolment;
+    private final BulkEnrolment enrolment;
     private final ImportedGuests guests;
     private final ImportBatches batches;
 
@@ -57,7 +57,7 @@ class ConfirmAttendance implements ButtonCommand<Upload, ConfirmAttendance.Impor
             UploadStore uploads,
             OrganisationBatches register,
             ImportedOrganisations organisations,
-            ListEnrolment enrolment,
+            BulkEnrolment enrolment,
             ImportedGuests guests,
             ImportBatches batches) {
         this.importer = importer;

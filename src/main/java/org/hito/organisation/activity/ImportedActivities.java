@@ -23,9 +23,9 @@ import tools.jackson.databind.json.JsonMapper;
 @Component
 public class ImportedActivities implements ImportReversal {
 
-    public record CodeChange(UUID organisation, String name, Codes before, Codes after) {}
+    public record CodeChange(UUID organisation, String name, EconomicActivityCodes before, EconomicActivityCodes after) {}
 
-    record Replaced(Codes before, Codes after) {}
+    record Replaced(EconomicActivityCodes before, EconomicActivityCodes after) {}
 
     private final OrganisationActivities activities;
     private final ActivityTable table;
@@ -47,11 +47,11 @@ public class ImportedActivities implements ImportReversal {
     }
 
     /** What {@link #set} would change, by organisation. Those that are not registered are left out. */
-    public Map<UUID, CodeChange> changes(Map<UUID, Codes> given) {
+    public Map<UUID, CodeChange> changes(Map<UUID, EconomicActivityCodes> given) {
         Map<UUID, CodeChange> changes = new HashMap<>();
         activities.of(given.keySet()).forEach((id, stored) -> {
-            Codes before = Codes.of(stored);
-            Codes after = Objects.requireNonNull(given.get(id)).over(before);
+            EconomicActivityCodes before = EconomicActivityCodes.of(stored);
+            EconomicActivityCodes after = Objects.requireNonNull(given.get(id)).over(before);
             if (!after.equals(before)) {
                 changes.put(id, new CodeChange(id, stored.name(), before, after));
             }
@@ -61,7 +61,7 @@ public class ImportedActivities implements ImportReversal {
 
     /** The caller has checked the permission. */
     @Transactional(propagation = Propagation.MANDATORY)
-    public List<ImportItem> set(Map<UUID, Codes> given) {
+    public List<ImportItem> set(Map<UUID, EconomicActivityCodes> given) {
         Collection<CodeChange> changes = changes(given).values();
         table.set(changes.stream()
                 .map(it -> it.after().of(it.organisation(), it.name()))
@@ -95,9 +95,9 @@ public class ImportedActivities implements ImportReversal {
         for (ImportItem item : items) {
             OrganisationActivity now = stored.get(item.record());
             Replaced codes = json.readValue(item.replaced(), Replaced.class);
-            if (now != null && Codes.of(now).equals(codes.after())) {
+            if (now != null && EconomicActivityCodes.of(now).equals(codes.after())) {
                 restored.add(codes.before().of(now.organisation(), now.name()));
-            } else if (now != null && !Codes.of(now).equals(codes.before())) {
+            } else if (now != null && !EconomicActivityCodes.of(now).equals(codes.before())) {
                 kept.put(item.record(), KeptReason.CHANGED);
             }
         }
@@ -108,6 +108,6 @@ public class ImportedActivities implements ImportReversal {
     public Optional<Link> link(UUID record) {
         return Optional.ofNullable(activities.of(List.of(record)).get(record))
                 .map(it -> new Link(
-                        it.name() + " · " + String.join(", ", Codes.of(it).all()), "/actors/" + record));
+                        it.name() + " · " + String.join(", ", EconomicActivityCodes.of(it).all()), "/actors/" + record));
     }
 }

@@ -14,11 +14,11 @@ public interface ContactMail {
      * Queues a mail in the transaction of the event that it reports.
      *
      * @param to a contact with a valid consent for this purpose
-     * @param words the prefix of its message keys: {@code <words>.subject}, {@code <words>.lead}, {@code <words>.action}
+     * @param messageKey the prefix of its message keys: {@code <words>.subject}, {@code <words>.lead}, {@code <words>.action}
      * @param facts the values of the texts' placeholders
      * @param path the linked page, which needs no sign-in; the consent is withdrawn through a separate link
      */
-    void write(Contact to, String words, Map<String, String> facts, String path);
+    void write(Contact to, String messageKey, Map<String, String> facts, String path);
 
     /** Deletes those mails to a contact that have not been sent and whose plain text meets the condition. */
     void discardUnsent(UUID contact, Predicate<String> text);

@@ -37,11 +37,11 @@ public class ContactsWithAccount {
         return in(initiative, people.enabled().stream().map(PersonView::id).toList());
     }
 
-    private Map<UUID, Set<UUID>> in(UUID initiative, Collection<UUID> asked) {
+    private Map<UUID, Set<UUID>> in(UUID initiative, Collection<UUID> personIds) {
         List<ContactAddress> reached = contacts.addressesIn(initiative);
         Map<UUID, Set<UUID>> found = new HashMap<>();
         if (!reached.isEmpty()) {
-            for (Addressee it : people.addressees(asked).values()) {
+            for (Addressee it : people.addressees(personIds).values()) {
                 String mail = it.email().toLowerCase(Locale.ROOT);
                 reached.stream()
                         .filter(contact -> contact.mail().equals(mail))

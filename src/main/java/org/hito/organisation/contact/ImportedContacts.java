@@ -92,10 +92,10 @@ public class ImportedContacts implements ImportReversal {
 
     /** The caller has checked that each organisation is a participant in an initiative of the current user's teams. */
     @Transactional(propagation = Propagation.MANDATORY)
-    public List<ImportItem> record(List<Candidate> candidates, Consent consent) {
+    public List<ImportItem> record(List<Candidate> candidates, ImportedConsent importedConsent) {
         DataController controller = community.controller().orElse(null);
         List<ImportItem> items = new ArrayList<>();
-        for (Candidate it : unrecorded(candidates, consent.purpose())) {
+        for (Candidate it : unrecorded(candidates, importedConsent.purpose())) {
             ContactPerson person = it.person();
             RecordContactForm form = new RecordContactForm(
                     person.name(),
@@ -103,9 +103,9 @@ public class ImportedContacts implements ImportReversal {
                     person.mail(),
                     person.phone(),
                     null,
-                    consent.purpose(),
-                    consent.obtained(),
-                    consent.consentedOn(),
+                    importedConsent.purpose(),
+                    importedConsent.obtained(),
+                    importedConsent.consentedOn(),
                     true);
             Contact contact = recording.add(it.organisation(), form, Contact.textVersion(controller), controller);
             items.add(ImportItem.created(type(), contact.id()));

@@ -24,9 +24,9 @@ public class PersonSuggestions {
     @Schema(name = "Named")
     public record SuggestedPerson(String name, @Nullable String organisation) {
 
-        private boolean has(String[] words) {
+        private boolean has(String[] terms) {
             String plain = " " + NameNormaliser.of(name);
-            return Arrays.stream(words).allMatch(it -> plain.contains(" " + it));
+            return Arrays.stream(terms).allMatch(it -> plain.contains(" " + it));
         }
     }
 
@@ -49,11 +49,11 @@ public class PersonSuggestions {
         if (plain.length() < LEAST || mine.isEmpty()) {
             return List.of();
         }
-        String[] words = plain.split(" ");
+        String[] terms = plain.split(" ");
         return Stream.concat(
                         people.enabled().stream().map(it -> new SuggestedPerson(it.displayName(), null)),
                         contacts.namedIn(mine).stream())
-                .filter(it -> it.has(words))
+                .filter(it -> it.has(terms))
                 .distinct()
                 .limit(most)
                 .toList();

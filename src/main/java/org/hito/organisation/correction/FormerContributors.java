@@ -19,13 +19,13 @@ public class FormerContributors {
 
     private final JdbcClient jdbc;
     private final RecordTypes types;
-    private final ParticipantRemoval actors;
+    private final ParticipantRemoval participantRemoval;
     private final AuditLog auditLog;
 
-    FormerContributors(JdbcClient jdbc, RecordTypes types, ParticipantRemoval actors, AuditLog auditLog) {
+    FormerContributors(JdbcClient jdbc, RecordTypes types, ParticipantRemoval participantRemoval, AuditLog auditLog) {
         this.jdbc = jdbc;
         this.types = types;
-        this.actors = actors;
+        this.participantRemoval = participantRemoval;
         this.auditLog = auditLog;
     }
 
@@ -38,11 +38,11 @@ public class FormerContributors {
                 .query(String.class)
                 .optional();
         if (name.isEmpty()
-                || actors.hasRecords(initiative, organisation)
+                || participantRemoval.hasRecords(initiative, organisation)
                 || hasOtherRecords(initiative, organisation)) {
             return;
         }
-        actors.remove(initiative, organisation);
+        participantRemoval.remove(initiative, organisation);
         auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "actor.left-out")
                 .with("organisation", organisation.toString())
                 .with("name", name.get())

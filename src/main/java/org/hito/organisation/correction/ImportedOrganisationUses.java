@@ -50,7 +50,7 @@ class ImportedOrganisationUses implements ParticipantUses {
 
     /** A row that names no initiative counts if it is not older than the participant. */
     @Override
-    public Set<UUID> used(List<ImportedParticipant> actors, Set<UUID> removed) {
+    public Set<UUID> used(List<ImportedParticipant> participants, Set<UUID> removed) {
         Stream<String> conditions = Stream.concat(
                 columns(OrganisationRows.TABLES)
                         .map(it ->
@@ -70,19 +70,19 @@ class ImportedOrganisationUses implements ParticipantUses {
         Set<UUID> used = new HashSet<>(jdbc.sql(
                         "SELECT id FROM (SELECT *, id = ANY (:removed) AS removed FROM actor WHERE id = ANY (:ids)) a WHERE "
                                 + conditions.collect(Collectors.joining(" OR ")))
-                .param("ids", actors.stream().map(ImportedParticipant::id).toArray(UUID[]::new))
+                .param("ids", participants.stream().map(ImportedParticipant::id).toArray(UUID[]::new))
                 .param("removed", removed.toArray(UUID[]::new))
                 .query(UUID.class)
                 .list());
-        actors.stream()
+        participants.stream()
                 .filter(it -> removed.contains(it.id()) && !used.contains(it.id()) && isInDocument(it))
                 .forEach(it -> used.add(it.id()));
         return used;
     }
 
-    private boolean isInDocument(ImportedParticipant actor) {
-        String[] terms = {actor.organisation().toString(), actor.name()};
-        return documents.stream().anyMatch(it -> !it.of(actor.organisation(), terms, new UUID[] {actor.initiative()})
+    private boolean isInDocument(ImportedParticipant participant) {
+        String[] terms = {participant.organisation().toString(), participant.name()};
+        return documents.stream().anyMatch(it -> !it.of(participant.organisation(), terms, new UUID[] {participant.initiative()})
                 .isEmpty());
     }
 

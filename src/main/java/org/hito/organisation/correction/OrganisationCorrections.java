@@ -43,11 +43,11 @@ class OrganisationCorrections implements Correctable<OrganisationCorrections.Ent
     private final OrganisationDependents dependents;
     private final ChangeOrganisation change;
     private final DropEnrolment enrolments;
-    private final ParticipantRemoval actors;
+    private final ParticipantRemoval participantRemoval;
     private final Annulments annulments;
     private final TaskForms forms;
     private final AuditLog auditLog;
-    private final ObjectProvider<AnnulledUses> annulledUses;
+    private final ObjectProvider<AnnulledOrganisationReferences> annulledUses;
 
     OrganisationCorrections(
             Organisations organisations,
@@ -55,17 +55,17 @@ class OrganisationCorrections implements Correctable<OrganisationCorrections.Ent
             OrganisationDependents dependents,
             ChangeOrganisation change,
             DropEnrolment enrolments,
-            ParticipantRemoval actors,
+            ParticipantRemoval participantRemoval,
             Annulments annulments,
             TaskForms forms,
             AuditLog auditLog,
-            ObjectProvider<AnnulledUses> annulledUses) {
+            ObjectProvider<AnnulledOrganisationReferences> annulledUses) {
         this.organisations = organisations;
         this.rows = rows;
         this.dependents = dependents;
         this.change = change;
         this.enrolments = enrolments;
-        this.actors = actors;
+        this.participantRemoval = participantRemoval;
         this.annulments = annulments;
         this.forms = forms;
         this.auditLog = auditLog;
@@ -169,7 +169,7 @@ class OrganisationCorrections implements Correctable<OrganisationCorrections.Ent
         annulledUses.forEach(it -> it.remove(ids, grounds));
         enrolments.endAll(entry.id(), grounds);
         for (UUID initiative : initiatives) {
-            actors.remove(initiative, entry.id());
+            participantRemoval.remove(initiative, entry.id());
             auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "actor.left-out")
                     .with(ORGANISATION, entry.id().toString())
                     .with("name", entry.name())

@@ -35,7 +35,7 @@ class OrganisationDependents {
     private final TeamAccess team;
     private final MessageSource messages;
     private final RetentionHolds holds;
-    private final ObjectProvider<AnnulledUses> annulled;
+    private final ObjectProvider<AnnulledOrganisationReferences> annulled;
 
     OrganisationDependents(
             JdbcClient jdbc,
@@ -45,7 +45,7 @@ class OrganisationDependents {
             TeamAccess team,
             MessageSource messages,
             RetentionHolds holds,
-            ObjectProvider<AnnulledUses> annulled) {
+            ObjectProvider<AnnulledOrganisationReferences> annulled) {
         this.jdbc = jdbc;
         this.types = types;
         this.records = records;

@@ -105,10 +105,10 @@ class Admission {
         UUID by = Objects.requireNonNullElseGet(
                 currentUser.get().person(), () -> initiatives.get(initiative).directing());
         for (Organisation firm : firms) {
-            ChainLink told = links.get(firm.id());
-            ChainLink link = told == null && !firm.chainLinks().isEmpty()
+            ChainLink givenLink = links.get(firm.id());
+            ChainLink link = givenLink == null && !firm.chainLinks().isEmpty()
                     ? firm.chainLinks().get(0)
-                    : told;
+                    : givenLink;
             Decisions.Evaluation evaluation = rules.evaluate(firm, link, elsewhere.get(firm.id()));
             List<String> reasons = reasons(evaluation, elsewhere.get(firm.id()));
             Enrolment made = new Enrolment(

@@ -35,9 +35,9 @@ class EnrolmentProposerNotifier {
     @EventListener
     @Transactional(propagation = Propagation.MANDATORY)
     public void on(EnrolmentDecided event) {
-        boolean there =
+        boolean inTeam =
                 team.of(event.initiative()).stream().anyMatch(it -> it.person().equals(event.requestedBy()));
-        if (!there || event.requestedBy().equals(currentUser.get().person())) {
+        if (!inTeam || event.requestedBy().equals(currentUser.get().person())) {
             return;
         }
         Map<String, Object> args = new LinkedHashMap<>();

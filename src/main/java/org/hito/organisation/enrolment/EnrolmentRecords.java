@@ -265,12 +265,12 @@ class EnrolmentRecords implements RecordDeclaration {
         private static final String INPUTS = "inputs";
 
         @Override
-        public @Nullable Object of(String event, @Nullable Object told) {
-            if (told instanceof Map<?, ?> inputs) {
+        public @Nullable Object of(String event, @Nullable Object logged) {
+            if (logged instanceof Map<?, ?> inputs) {
                 Object link = inputs.get(LINK);
                 return link == null ? UNTOLD : known(link);
             }
-            return told == null ? null : known(told);
+            return logged == null ? null : known(logged);
         }
 
         @Override
@@ -283,8 +283,8 @@ class EnrolmentRecords implements RecordDeclaration {
     private static final class Identities implements Reading {
 
         @Override
-        public @Nullable Object of(String event, @Nullable Object told) {
-            return Reading.unlessErased(event, told);
+        public @Nullable Object of(String event, @Nullable Object logged) {
+            return Reading.unlessErased(event, logged);
         }
 
         @Override

@@ -11,5 +11,5 @@ public interface ParticipantUses {
      * @param removed those that would leave their initiative; the others would only lose their enrolment
      * @return the ids of the participants that must stay
      */
-    Set<UUID> used(List<ImportedParticipant> actors, Set<UUID> removed);
+    Set<UUID> used(List<ImportedParticipant> participants, Set<UUID> removed);
 }

@@ -121,9 +121,9 @@ public class Participation {
     }
 
     static @Nullable ChainLink link(Organisation firm, @Nullable Enrolment last) {
-        ChainLink told = last == null ? null : last.chainLink();
-        return told != null || firm.chainLinks().isEmpty()
-                ? told
+        ChainLink lastLink = last == null ? null : last.chainLink();
+        return lastLink != null || firm.chainLinks().isEmpty()
+                ? lastLink
                 : firm.chainLinks().get(0);
     }
 }

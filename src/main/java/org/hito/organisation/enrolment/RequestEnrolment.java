@@ -99,12 +99,12 @@ public class RequestEnrolment implements FormCommand<Initiative, Enrolment> {
     /** The page is blank unless the link came from a firm's page. */
     @Override
     public TaskForms.PreparedForm preselect(TaskForms.PreparedForm form, Initiative initiative, Target target) {
-        String actor = target.parameter("actor");
+        String participantId = target.parameter("actor");
         ObjectNode data = json.createObjectNode();
-        if (actor == null) {
+        if (participantId == null) {
             return form.withAnswers(data);
         }
-        Organisation firm = organisations.get(Ids.of(actor, "problem.actor-not-found"));
+        Organisation firm = organisations.get(Ids.of(participantId, "problem.actor-not-found"));
         fill(data, firm);
         return form.about(firm.id(), data);
     }

@@ -52,7 +52,7 @@ public record ClusterParticipant(
         return NameNormaliser.of(name);
     }
 
-    private static <T> @Nullable T later(@Nullable T told, @Nullable T known) {
-        return told == null ? known : told;
+    private static <T> @Nullable T later(@Nullable T reported, @Nullable T known) {
+        return reported == null ? known : reported;
     }
 }

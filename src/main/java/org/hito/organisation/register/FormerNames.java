@@ -33,10 +33,10 @@ public class FormerNames {
         return ids;
     }
 
-    private Map<String, String> by(String told, UUID initiative) {
+    private Map<String, String> by(String column, UUID initiative) {
         Map<String, String> found = new HashMap<>();
         jdbc.sql(
-                        "SELECT former, " + told
+                        "SELECT former, " + column
                                 + """
                          FROM actor a
                         JOIN organisation o ON o.id = a.organisation OR o.merged_into = a.organisation

@@ -50,7 +50,7 @@ public record Organisation(
         return new Organisation(id, other, taxId, kind, size, chainLinks, anchor, constituted, municipality);
     }
 
-    private static <T> @Nullable T known(@Nullable T known, @Nullable T told) {
-        return known == null ? told : known;
+    private static <T> @Nullable T known(@Nullable T known, @Nullable T reported) {
+        return known == null ? reported : known;
     }
 }

@@ -153,16 +153,16 @@ class OrganisationRecords implements RecordDeclaration {
     private static final class DirectoryReading implements Reading {
 
         @Override
-        public @Nullable Object of(String event, @Nullable Object told) {
-            if (ErasureTerms.areMarkedIn(told)) {
+        public @Nullable Object of(String event, @Nullable Object logged) {
+            if (ErasureTerms.areMarkedIn(logged)) {
                 return UNTOLD;
             }
-            if (told instanceof Map<?, ?> facts) {
-                Map<Object, @Nullable Object> beside = new LinkedHashMap<>(facts);
-                beside.remove(NAME);
-                return beside;
+            if (logged instanceof Map<?, ?> facts) {
+                Map<Object, @Nullable Object> otherFacts = new LinkedHashMap<>(facts);
+                otherFacts.remove(NAME);
+                return otherFacts;
             }
-            return told;
+            return logged;
         }
 
         @Override

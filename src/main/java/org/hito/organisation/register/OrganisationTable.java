@@ -165,15 +165,15 @@ class OrganisationTable {
     /**
      * The organisations with nearly the same name, most similar first.
      *
-     * @param beside an id to exclude, or null
+     * @param excludedId an id to exclude, or null
      */
-    List<Organisation> similar(@Nullable UUID beside, String name) {
+    List<Organisation> similar(@Nullable UUID excludedId, String name) {
         return jdbc.sql(
                         """
                         SELECT o.* FROM organisations_like(:key, :least) near JOIN organisation o ON o.id = near.id
                         WHERE o.id IS DISTINCT FROM CAST(:id AS uuid) ORDER BY near.likeness DESC, o.id LIMIT :rows
                         """)
-                .param("id", beside)
+                .param("id", excludedId)
                 .param("key", ClusterParticipant.normalised(name))
                 .param("least", SIMILAR)
                 .param("rows", SIMILAR_SHOWN)

@@ -135,11 +135,11 @@ public class Organisations implements SubjectLoader<Organisation> {
 
     /** Logs that the current user exported the results of this filter. */
     @Transactional(propagation = Propagation.REQUIRES_NEW)
-    public void logExport(String format, Map<String, String> asked) {
+    public void logExport(String format, Map<String, String> filterParameters) {
         requireReader();
         auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "actor.register-exported")
                 .with("format", format)
-                .with("filter", asked));
+                .with("filter", filterParameters));
     }
 
     public Organisation get(UUID id) {
@@ -193,12 +193,12 @@ public class Organisations implements SubjectLoader<Organisation> {
     /**
      * Stores the survivor's merged data and gives initiatives its name. The caller logs the merge itself.
      *
-     * @param told the initiatives whose histories already record the merge
+     * @param alreadyLogged the initiatives whose histories already record the merge
      */
     @Transactional(propagation = Propagation.MANDATORY)
-    public void merged(Organisation merged, Organisation before, Organisation after, Collection<UUID> told) {
+    public void merged(Organisation merged, Organisation before, Organisation after, Collection<UUID> alreadyLogged) {
         formerNames.renameParticipants(after, merged.name()).stream()
-                .filter(it -> !told.contains(it))
+                .filter(it -> !alreadyLogged.contains(it))
                 .forEach(it -> renamed(it, merged.name(), after));
         if (!before.equals(after)) {
             store(before, after);

@@ -21,8 +21,8 @@ public final class ParticipantKindsPolicy {
 
     private ParticipantKindsPolicy() {}
 
-    public static Verdict check(Collection<ClusterParticipant> actors) {
-        Set<KindGroup> present = actors.stream()
+    public static Verdict check(Collection<ClusterParticipant> participants) {
+        Set<KindGroup> present = participants.stream()
                 .map(ClusterParticipant::kind)
                 .filter(Objects::nonNull)
                 .map(ActorKind::group)

@@ -55,7 +55,7 @@ public class ParticipantRegister {
                 initiative,
                 participantLookup,
                 facts.stream()
-                        .map(told -> merge(initiative, participantLookup, told))
+                        .map(reported -> merge(initiative, participantLookup, reported))
                         .toList());
     }
 
@@ -63,17 +63,17 @@ public class ParticipantRegister {
     @Transactional(propagation = Propagation.MANDATORY)
     public void contributors(UUID initiative, Collection<OrganisationFacts> facts) {
         ParticipantLookup participantLookup = locked(initiative);
-        facts.forEach(told -> merge(initiative, participantLookup, told));
+        facts.forEach(reported -> merge(initiative, participantLookup, reported));
     }
 
-    private void join(UUID initiative, ParticipantLookup participantLookup, Collection<ClusterParticipant> actors) {
-        if (actors.isEmpty()) {
+    private void join(UUID initiative, ParticipantLookup participantLookup, Collection<ClusterParticipant> participants) {
+        if (participants.isEmpty()) {
             return;
         }
-        store.joined(actors.stream().map(ClusterParticipant::id).toList());
+        store.joined(participants.stream().map(ClusterParticipant::id).toList());
         events.publishEvent(new ParticipantsNamed(
                 initiative,
-                actors.stream()
+                participants.stream()
                         .map(it -> new ParticipantsNamed.Named(
                                 Objects.requireNonNull(participantLookup.organisations.get(it.id())), it.chainLink()))
                         .distinct()
@@ -86,18 +86,18 @@ public class ParticipantRegister {
         ParticipantLookup participantLookup = locked(initiative);
         Map<Commitment, UUID> before = store.commitments(initiative);
         List<ClusterParticipant> joining = new ArrayList<>();
-        for (Commitment told : commitments) {
-            ClusterParticipant actor =
-                    merge(initiative, participantLookup, OrganisationFacts.named(told.actor(), null));
-            Commitment commitment = told.by(actor.name());
-            if (told.kind() != CommitmentKind.MONEY) {
-                joining.add(actor);
+        for (Commitment reported : commitments) {
+            ClusterParticipant participant =
+                    merge(initiative, participantLookup, OrganisationFacts.named(reported.actor(), null));
+            Commitment commitment = reported.by(participant.name());
+            if (reported.kind() != CommitmentKind.MONEY) {
+                joining.add(participant);
             }
             if (before.remove(commitment) == null) {
-                UUID id = store.add(initiative, actor.id(), commitment);
+                UUID id = store.add(initiative, participant.id(), commitment);
                 auditLog.record(entry(initiative, "actor.commitment-recorded", commitment.actor())
                         .with("commitment", id.toString())
-                        .with("organisation", Objects.toString(participantLookup.organisations.get(actor.id()), null))
+                        .with("organisation", Objects.toString(participantLookup.organisations.get(participant.id()), null))
                         .with("kind", commitment.kind().name())
                         .with("description", commitment.description())
                         .with("hours", commitment.hoursPerMonth())
@@ -136,7 +136,7 @@ public class ParticipantRegister {
         Map<UUID, UUID> ids = store.organisations(initiative);
         Map<String, Part> parts = new HashMap<>();
         named.forEach(
-                (name, actor) -> parts.put(name, new Part(Objects.requireNonNull(ids.get(actor.id())), actor.kind())));
+                (name, participant) -> parts.put(name, new Part(Objects.requireNonNull(ids.get(participant.id())), participant.kind())));
         return parts;
     }
 
@@ -184,14 +184,14 @@ public class ParticipantRegister {
     private ClusterParticipant insert(
             ParticipantLookup participantLookup, Organisation organisation, @Nullable ChainLink link) {
         String name = ClusterParticipant.normalised(organisation.name());
-        String key = participantLookup.actors.containsKey(name)
+        String key = participantLookup.participants.containsKey(name)
                 ? name + " "
                         + Objects.toString(
                                 organisation.taxId(), organisation.id().toString())
                 : name;
         ClusterParticipant added = ClusterParticipant.first(UUID.randomUUID(), facts(organisation, link));
         store.insert(participantLookup.initiative, organisation.id(), key, added);
-        participantLookup.actors.put(key, added);
+        participantLookup.participants.put(key, added);
         participantLookup.organisations.put(added.id(), organisation.id());
         identified(participantLookup.initiative, organisation.id(), added);
         return added;
@@ -207,16 +207,16 @@ public class ParticipantRegister {
         var commitments = store.commitments(initiative).keySet();
         Map<UUID, ParticipantTable.Part> parts = store.parts(initiative);
         return store.actors(initiative).stream()
-                .map(actor -> {
-                    ParticipantTable.Part part = Objects.requireNonNull(parts.get(actor.id()));
+                .map(participant -> {
+                    ParticipantTable.Part part = Objects.requireNonNull(parts.get(participant.id()));
                     return new RegisteredParticipant(
-                            actor,
+                            participant,
                             part.organisation(),
                             commitments.stream()
-                                    .filter(it -> it.actor().equals(actor.name()))
+                                    .filter(it -> it.actor().equals(participant.name()))
                                     .toList(),
                             part.standing(),
-                            actor.kind() == null && part.standing() == Standing.TO_COMPLETE
+                            participant.kind() == null && part.standing() == Standing.TO_COMPLETE
                                     ? List.of(KIND_UNKNOWN)
                                     : part.reasons());
                 })
@@ -238,10 +238,10 @@ public class ParticipantRegister {
     private ParticipantLookup known(UUID initiative) {
         ParticipantLookup participantLookup = new ParticipantLookup(initiative);
         for (ClusterParticipant it : store.actors(initiative)) {
-            ClusterParticipant namesake = participantLookup.actors.put(ClusterParticipant.normalised(it.name()), it);
+            ClusterParticipant namesake = participantLookup.participants.put(ClusterParticipant.normalised(it.name()), it);
             if (namesake != null) {
                 // It must still be found by its organisation, or it would be added a second time.
-                participantLookup.actors.put(namesake.id().toString(), namesake);
+                participantLookup.participants.put(namesake.id().toString(), namesake);
             }
         }
         participantLookup.organisations.putAll(store.organisations(initiative));
@@ -252,7 +252,7 @@ public class ParticipantRegister {
     /** The participants loaded for one form. It locks the directory at most once, and only before changing it. */
     private final class ParticipantLookup {
 
-        private final Map<String, ClusterParticipant> actors = new HashMap<>();
+        private final Map<String, ClusterParticipant> participants = new HashMap<>();
         private final Map<UUID, UUID> organisations = new HashMap<>();
         private final Map<String, UUID> former = new HashMap<>();
         private final UUID initiative;
@@ -265,15 +265,15 @@ public class ParticipantRegister {
         /** Matches a former name only if no participant has that name today. */
         Optional<ClusterParticipant> named(String name) {
             String key = ClusterParticipant.normalised(name);
-            ClusterParticipant there = actors.get(key);
-            if (there != null || !former.containsKey(key)) {
-                return Optional.ofNullable(there);
+            ClusterParticipant existing = participants.get(key);
+            if (existing != null || !former.containsKey(key)) {
+                return Optional.ofNullable(existing);
             }
-            UUID actor = former.get(key);
+            UUID participant = former.get(key);
             return ParticipantRegister.this.organisations.resolve(name).isPresent()
                     ? Optional.empty()
-                    : actors.values().stream()
-                            .filter(it -> it.id().equals(actor))
+                    : participants.values().stream()
+                            .filter(it -> it.id().equals(participant))
                             .findFirst();
         }
 
@@ -287,26 +287,26 @@ public class ParticipantRegister {
 
         /** The organisation's participant, which may have another name after a merge. */
         Optional<ClusterParticipant> of(UUID organisation) {
-            return actors.values().stream()
+            return participants.values().stream()
                     .filter(it -> organisation.equals(organisations.get(it.id())))
                     .findFirst();
         }
     }
 
-    private ClusterParticipant merge(UUID initiative, ParticipantLookup participantLookup, OrganisationFacts told) {
+    private ClusterParticipant merge(UUID initiative, ParticipantLookup participantLookup, OrganisationFacts reported) {
         OrganisationFacts typed =
-                organisations.withTaxId(told.name()).map(told::withName).orElse(told);
-        ClusterParticipant there = participantLookup.named(typed.name()).orElse(null);
-        UUID organisation = there == null ? participantLookup.organisation(typed) : null;
+                organisations.withTaxId(reported.name()).map(reported::withName).orElse(reported);
+        ClusterParticipant existing = participantLookup.named(typed.name()).orElse(null);
+        UUID organisation = existing == null ? participantLookup.organisation(typed) : null;
         // Use the directory's name, however it was typed.
         OrganisationFacts facts = organisation == null ? typed : typed.withName(organisations.name(organisation));
         String key = ClusterParticipant.normalised(facts.name());
         ClusterParticipant before = organisation == null
-                ? there
+                ? existing
                 : participantLookup.of(organisation).orElse(null);
         ClusterParticipant after =
                 before == null ? ClusterParticipant.first(UUID.randomUUID(), facts) : before.with(facts);
-        participantLookup.actors.put(key, after);
+        participantLookup.participants.put(key, after);
         if (before == null) {
             UUID registered = Objects.requireNonNull(organisation);
             store.insert(initiative, registered, key, after);

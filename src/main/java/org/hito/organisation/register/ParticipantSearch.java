@@ -77,11 +77,11 @@ public class ParticipantSearch {
     }
 
     /** The ids that match all search terms, limited to {@code FEW} + 1. */
-    private UUID[] few(List<String> words) {
-        return jdbc.sql(words.stream()
+    private UUID[] few(List<String> terms) {
+        return jdbc.sql(terms.stream()
                         .map(it -> " AND " + SearchPatterns.columnFor("name_key", it) + " LIKE ?")
                         .collect(Collectors.joining("", "SELECT id FROM actor WHERE true", " LIMIT " + (FEW + 1))))
-                .params(words)
+                .params(terms)
                 .query(UUID.class)
                 .list()
                 .toArray(UUID[]::new);

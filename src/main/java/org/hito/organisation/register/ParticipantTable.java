@@ -108,14 +108,14 @@ class ParticipantTable {
                 .collect(Collectors.toMap(Part::actor, it -> it));
     }
 
-    void joined(Collection<UUID> actors) {
+    void joined(Collection<UUID> participants) {
         jdbc.sql("UPDATE actor SET joined = true WHERE id = ANY (?) AND NOT joined")
-                .param(actors.toArray(UUID[]::new))
+                .param(participants.toArray(UUID[]::new))
                 .update();
     }
 
     /** Inserts the organisation as a contributor, until it joins. */
-    void insert(UUID initiative, UUID organisation, String key, ClusterParticipant actor) {
+    void insert(UUID initiative, UUID organisation, String key, ClusterParticipant participant) {
         jdbc.sql(
                         """
                         INSERT INTO actor (id, initiative, organisation, name_key, name, kind, chain_link, size, anchor, municipality, contact, why_key, joined)
@@ -124,19 +124,19 @@ class ParticipantTable {
                 .param("initiative", initiative)
                 .param("organisation", organisation)
                 .param("key", key)
-                .param("id", actor.id())
-                .params(facts(actor))
+                .param("id", participant.id())
+                .params(facts(participant))
                 .update();
     }
 
-    void update(ClusterParticipant actor) {
+    void update(ClusterParticipant participant) {
         jdbc.sql(
                         """
                         UPDATE actor SET name = :name, kind = :kind, chain_link = :chainLink, size = :size, anchor = :anchor,
                           municipality = :municipality, contact = :contact, why_key = :whyKey WHERE id = :id
                         """)
-                .param("id", actor.id())
-                .params(facts(actor))
+                .param("id", participant.id())
+                .params(facts(participant))
                 .update();
     }
 
@@ -155,22 +155,22 @@ class ParticipantTable {
     }
 
     /** The participant's values for the audit log, without personal data. */
-    static Map<String, @Nullable Object> auditValues(ClusterParticipant actor) {
-        Map<String, @Nullable Object> told = facts(actor);
+    static Map<String, @Nullable Object> auditValues(ClusterParticipant participant) {
+        Map<String, @Nullable Object> told = facts(participant);
         told.remove("contact");
         return told;
     }
 
-    private static Map<String, @Nullable Object> facts(ClusterParticipant actor) {
+    private static Map<String, @Nullable Object> facts(ClusterParticipant participant) {
         Map<String, @Nullable Object> facts = new LinkedHashMap<>();
-        facts.put("name", actor.name());
-        facts.put("kind", name(actor.kind()));
-        facts.put("chainLink", name(actor.chainLink()));
-        facts.put("size", name(actor.size()));
-        facts.put("anchor", actor.anchor());
-        facts.put("municipality", actor.municipality());
-        facts.put("contact", actor.contact());
-        facts.put("whyKey", actor.whyKey());
+        facts.put("name", participant.name());
+        facts.put("kind", name(participant.kind()));
+        facts.put("chainLink", name(participant.chainLink()));
+        facts.put("size", name(participant.size()));
+        facts.put("anchor", participant.anchor());
+        facts.put("municipality", participant.municipality());
+        facts.put("contact", participant.contact());
+        facts.put("whyKey", participant.whyKey());
         return facts;
     }
 
@@ -190,7 +190,7 @@ class ParticipantTable {
     }
 
     /** Adds a commitment and returns its id. */
-    UUID add(UUID initiative, UUID actor, Commitment commitment) {
+    UUID add(UUID initiative, UUID participant, Commitment commitment) {
         UUID id = UUID.randomUUID();
         jdbc.sql(
                         """
@@ -200,7 +200,7 @@ class ParticipantTable {
                         """)
                 .param(id)
                 .param(initiative)
-                .param(actor)
+                .param(participant)
                 .param(commitment.kind().name())
                 .param(commitment.description())
                 .param(commitment.hoursPerMonth())

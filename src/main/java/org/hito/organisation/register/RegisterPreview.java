@@ -15,12 +15,12 @@ import org.springframework.stereotype.Component;
 public class RegisterPreview {
 
     private final OrganisationBatchTable table;
-    private final ParticipantTable actors;
+    private final ParticipantTable participants;
     private final FormerNames formerNames;
 
-    RegisterPreview(OrganisationBatchTable table, ParticipantTable actors, FormerNames formerNames) {
+    RegisterPreview(OrganisationBatchTable table, ParticipantTable participants, FormerNames formerNames) {
         this.table = table;
-        this.actors = actors;
+        this.participants = participants;
         this.formerNames = formerNames;
     }
 
@@ -45,7 +45,7 @@ public class RegisterPreview {
         if (former.isEmpty()) {
             return Map.of();
         }
-        Map<UUID, UUID> ids = actors.organisations(initiative);
+        Map<UUID, UUID> ids = participants.organisations(initiative);
         Map<UUID, Organisation> byId =
                 table.unmerged(ids.values()).stream().collect(Collectors.toMap(Organisation::id, it -> it));
         Map<String, Organisation> found = new HashMap<>();

@@ -65,14 +65,14 @@ final class SimilarNameIndex {
      * @param least the minimum trigram similarity, from 0 to 1, as PostgreSQL measures it
      */
     Optional<String> mostSimilar(String name, double least) {
-        long[] asked = trigrams(name);
+        long[] queryTrigrams = trigrams(name);
         double most = 0;
         String nearest = null;
         for (int place : candidates(name)) {
             if (parts[place] == null) {
                 parts[place] = trigrams(names.get(place));
             }
-            double near = similarity(asked, parts[place]);
+            double near = similarity(queryTrigrams, parts[place]);
             if (near >= least && near > most) {
                 most = near;
                 nearest = names.get(place);

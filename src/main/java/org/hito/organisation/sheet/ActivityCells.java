@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.form.activity.ActivityClasses;
 import org.hito.form.activity.ActivityCodes;
-import org.hito.organisation.activity.Codes;
+import org.hito.organisation.activity.EconomicActivityCodes;
 import org.hito.organisation.activity.OrganisationActivity.CiiuRevision;
 import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.mapping.Message;
@@ -68,7 +68,7 @@ final class ActivityCells {
 
     /** Null if the row has no valid code. Of several codes in the main column, the first is the main one. */
     @Nullable
-    Codes of(Sheet.Line line) {
+    EconomicActivityCodes of(Sheet.Line line) {
         String main = entries(line, mapped.columns(DetailColumn.MAIN_ACTIVITY.name()))
                 .limit(1)
                 .flatMap(it -> code(it).stream())
@@ -79,7 +79,7 @@ final class ActivityCells {
                 .filter(it -> !it.equals(main))
                 .distinct()
                 .collect(Collectors.joining(", "));
-        return main.isEmpty() && others.isEmpty() ? null : new Codes(revision, main, others);
+        return main.isEmpty() && others.isEmpty() ? null : new EconomicActivityCodes(revision, main, others);
     }
 
     boolean hasInvalidCode(Sheet.Line line) {

@@ -39,12 +39,12 @@ class ApplyImportCorrections
 
     /** @param take the lines and columns to apply; all of them if omitted */
     @Schema(name = "SentCorrections")
-    public record CorrectionsRequest(@Nullable List<FileCorrections.SelectedCorrection> take) {}
+    public record CorrectionsRequest(@Nullable List<OrganisationImportCorrections.SelectedCorrection> take) {}
 
-    private final FileCorrections corrections;
+    private final OrganisationImportCorrections corrections;
     private final Organisations organisations;
 
-    ApplyImportCorrections(FileCorrections corrections, Organisations organisations) {
+    ApplyImportCorrections(OrganisationImportCorrections corrections, Organisations organisations) {
         this.corrections = corrections;
         this.organisations = organisations;
     }
@@ -68,7 +68,7 @@ class ApplyImportCorrections
                         : taken(target.parameters().getOrDefault("take", List.of())));
     }
 
-    private static List<FileCorrections.SelectedCorrection> taken(List<String> take) {
+    private static List<OrganisationImportCorrections.SelectedCorrection> taken(List<String> take) {
         Map<Integer, Set<Column>> lines = new TreeMap<>();
         for (String each : take) {
             Matcher field = FIELD.matcher(each);
@@ -79,7 +79,7 @@ class ApplyImportCorrections
                     .add(Column.valueOf(field.group(2)));
         }
         return lines.entrySet().stream()
-                .map(it -> new FileCorrections.SelectedCorrection(it.getKey(), it.getValue()))
+                .map(it -> new OrganisationImportCorrections.SelectedCorrection(it.getKey(), it.getValue()))
                 .toList();
     }
 }

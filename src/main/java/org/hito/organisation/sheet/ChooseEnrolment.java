@@ -42,18 +42,18 @@ class ChooseEnrolment
             @Nullable Boolean constituted,
             @Nullable String municipality) {}
 
-    private final OrganisationImportTable imports;
+    private final OrganisationImportLoader imports;
     private final Organisations organisations;
     private final ImportEnrolment enrolment;
     private final ImportTable table;
-    private final DetailTable details;
+    private final ImportDetailTable details;
 
     ChooseEnrolment(
-            OrganisationImportTable imports,
+            OrganisationImportLoader imports,
             Organisations organisations,
             ImportEnrolment enrolment,
             ImportTable table,
-            DetailTable details) {
+            ImportDetailTable details) {
         this.imports = imports;
         this.organisations = organisations;
         this.enrolment = enrolment;
@@ -77,7 +77,7 @@ class ChooseEnrolment
                 : null;
         check.validate();
         table.lock(file.id());
-        OrganisationImportTable.mustBeOpen(imports.get(file.id()));
+        OrganisationImportLoader.mustBeOpen(imports.get(file.id()));
         String initiative = input.initiative();
         if (initiative == null || initiative.isBlank()) {
             table.enrolment(file.id(), null);

@@ -20,7 +20,7 @@ final class ColumnProposal {
     private static final int SAMPLE = 200;
 
     private final Sheet sheet;
-    private final OrganisationSheetLabels words;
+    private final OrganisationSheetLabels sheetLabels;
     private final HeadingKeywordMatcher topics;
     private final List<@Nullable String> keys;
     private final List<ColumnChoice> choices = new ArrayList<>();
@@ -28,9 +28,9 @@ final class ColumnProposal {
 
     /** @param known the field of each column whose whole heading is known */
     ColumnProposal(
-            Sheet sheet, List<@Nullable String> known, OrganisationSheetLabels words, HeadingKeywordMatcher topics) {
+            Sheet sheet, List<@Nullable String> known, OrganisationSheetLabels sheetLabels, HeadingKeywordMatcher topics) {
         this.sheet = sheet;
-        this.words = words;
+        this.sheetLabels = sheetLabels;
         this.topics = topics;
         this.keys = new ArrayList<>(known);
         if (!keys.contains(Column.CHECK_DIGIT.name())) {
@@ -61,7 +61,7 @@ final class ColumnProposal {
                         .isPresent())
                 .count();
         return namesPeople
-                && words.columns().find(heading(column)) == Column.TAX_ID
+                && sheetLabels.columns().find(heading(column)) == Column.TAX_ID
                 && !about(column, Topic.TAX_ID)
                 && ofFirms * 2 < numbers.size();
     }
@@ -86,12 +86,12 @@ final class ColumnProposal {
         if (about(column, Topic.LEGAL_NAME)) {
             return 0;
         }
-        return words.is(heading(column), OrganisationSheetLabels.Hint.ANY_NAME) ? 3 : about(column, Topic.NAME) ? 1 : 2;
+        return sheetLabels.is(heading(column), OrganisationSheetLabels.Hint.ANY_NAME) ? 3 : about(column, Topic.NAME) ? 1 : 2;
     }
 
     private boolean isPersonName(int column) {
         boolean heading = holds(column, DetailColumn.CONTACT_NAME)
-                || words.is(heading(column), OrganisationSheetLabels.Hint.ANY_NAME)
+                || sheetLabels.is(heading(column), OrganisationSheetLabels.Hint.ANY_NAME)
                 || about(column, Topic.NAME) && about(column, Topic.PERSON)
                 || about(column, Topic.FULL_NAME) && !about(column, Topic.FIRM);
         return heading

@@ -22,7 +22,7 @@ import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.Target;
 import org.hito.form.FieldError;
-import org.hito.organisation.contact.Consent;
+import org.hito.organisation.contact.ImportedConsent;
 import org.hito.organisation.contact.ConsentWay;
 import org.hito.organisation.contact.ContactPurpose;
 import org.hito.organisation.correction.ImportedOrganisations;
@@ -76,7 +76,7 @@ public class ConfirmImport
             @Nullable String consentedOn,
             @Nullable Boolean consented) {}
 
-    private final OrganisationImportTable imports;
+    private final OrganisationImportLoader imports;
     private final Organisations organisations;
     private final UploadStore files;
     private final ImportProgress progress;
@@ -92,7 +92,7 @@ public class ConfirmImport
     private final TransactionTemplate transaction;
 
     ConfirmImport(
-            OrganisationImportTable imports,
+            OrganisationImportLoader imports,
             Organisations organisations,
             UploadStore files,
             ImportProgress progress,
@@ -142,18 +142,18 @@ public class ConfirmImport
 
     @Override
     public OrganisationImport execute(OrganisationImport file, ImportConfirmationRequest input, InputCheck check) {
-        Consent consent = consent(input, check);
+        ImportedConsent importedConsent = consent(input, check);
         check.validate();
         try (ImportProgress.Task running = progress.begin(file.fileName())) {
             running.expect(file.good());
-            if (!Boolean.TRUE.equals(transaction.execute(status -> confirm(file.id(), input, consent, running)))) {
+            if (!Boolean.TRUE.equals(transaction.execute(status -> confirm(file.id(), input, importedConsent, running)))) {
                 throw StateConflict.harmless("problem.actor-import-moved");
             }
         }
         return imports.get(file.id());
     }
 
-    private @Nullable Consent consent(ImportConfirmationRequest input, InputCheck check) {
+    private @Nullable ImportedConsent consent(ImportConfirmationRequest input, InputCheck check) {
         Map<String, Boolean> stated = new TreeMap<>(Map.of(
                 "purpose", StringUtils.hasText(input.purpose()),
                 "obtained", StringUtils.hasText(input.obtained()),
@@ -169,7 +169,7 @@ public class ConfirmImport
         if (calendar.ahead(day)) {
             check.add(new FieldError("consentedOn", "max", Map.of("kind", "consent")));
         }
-        return new Consent(
+        return new ImportedConsent(
                 check.choice("purpose", input.purpose(), ContactPurpose.values()),
                 check.choice("obtained", input.obtained(), ConsentWay.values()),
                 day);
@@ -177,11 +177,11 @@ public class ConfirmImport
 
     /** Returns false, and marks the lines, if some of them have been registered since the preview. */
     private boolean confirm(
-            UUID id, ImportConfirmationRequest input, @Nullable Consent consent, ImportProgress.Task running) {
+            UUID id, ImportConfirmationRequest input, @Nullable ImportedConsent importedConsent, ImportProgress.Task running) {
         register.lock();
         table.lock(id);
         OrganisationImport file = imports.get(id);
-        OrganisationImportTable.mustBeOpen(file);
+        OrganisationImportLoader.mustBeOpen(file);
         if (markConflicts(id)) {
             return false;
         }
@@ -206,8 +206,8 @@ public class ConfirmImport
             items.accept(enrolment.apply(file.enrolment().initiative(), List.copyOf(joining.values())));
         }
         details.setCodes(file, items);
-        if (consent != null) {
-            items.accept(details.recordContacts(file, consent));
+        if (importedConsent != null) {
+            items.accept(details.recordContacts(file, importedConsent));
         }
         if (batches.counts(batch).isEmpty()) {
             throw StateConflict.harmless("problem.actor-import-nothing");

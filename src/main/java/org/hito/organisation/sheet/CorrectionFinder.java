@@ -30,10 +30,10 @@ class CorrectionFinder {
      * @param same the lines that match an organisation's tax id and all its values
      * @param lines the corrections of the other lines, by line number
      */
-    record Found(Map<Integer, UUID> same, Map<Integer, Correction> lines) {}
+    record Found(Map<Integer, UUID> same, Map<Integer, OrganisationRowCorrection> lines) {}
 
     /** @param seen the organisations of earlier lines; those of these lines are added */
-    Found in(List<ImportLine> lines, boolean kindTold, Set<UUID> seen) {
+    Found in(List<ImportLine> lines, boolean kindGiven, Set<UUID> seen) {
         List<ImportLine> good = lines.stream().filter(ImportLine::isValid).toList();
         Map<String, Organisation> numbered = register.numbered(good.stream()
                 .map(CorrectionFinder::taxId)
@@ -50,9 +50,9 @@ class CorrectionFinder {
             if (before == null || byName != null && !byName.id().equals(before.id()) || !seen.add(before.id())) {
                 continue;
             }
-            Correction correction = new Correction(before.id(), Objects.requireNonNull(line.facts()), kindTold);
-            if (!correction.of(before, column -> true).equals(before)) {
-                found.lines().put(line.number(), correction);
+            OrganisationRowCorrection organisationRowCorrection = new OrganisationRowCorrection(before.id(), Objects.requireNonNull(line.facts()), kindGiven);
+            if (!organisationRowCorrection.of(before, column -> true).equals(before)) {
+                found.lines().put(line.number(), organisationRowCorrection);
             } else if (byNumber != null) {
                 found.same().put(line.number(), before.id());
             }

@@ -22,12 +22,12 @@ import org.springframework.http.HttpStatus;
 @Irreversible("confirm.discard-import")
 class DiscardImport implements ButtonCommand<OrganisationImport, None> {
 
-    private final OrganisationImportTable imports;
+    private final OrganisationImportLoader imports;
     private final Organisations organisations;
     private final ImportTable table;
     private final UploadStore files;
 
-    DiscardImport(OrganisationImportTable imports, Organisations organisations, ImportTable table, UploadStore files) {
+    DiscardImport(OrganisationImportLoader imports, Organisations organisations, ImportTable table, UploadStore files) {
         this.imports = imports;
         this.organisations = organisations;
         this.table = table;
@@ -43,7 +43,7 @@ class DiscardImport implements ButtonCommand<OrganisationImport, None> {
     public None execute(OrganisationImport file) {
         table.lock(file.id());
         OrganisationImport locked = imports.get(file.id());
-        OrganisationImportTable.mustBeOpen(locked);
+        OrganisationImportLoader.mustBeOpen(locked);
         table.drop(locked.id());
         files.delete(locked.file());
         return None.NONE;

@@ -38,11 +38,11 @@ class HeadingKeywordMatcher {
         }
     }
 
-    private final Map<Topic, List<String>> words = new EnumMap<>(Topic.class);
+    private final Map<Topic, List<String>> keywords = new EnumMap<>(Topic.class);
 
     HeadingKeywordMatcher(MessageSource texts) {
         for (Topic topic : Topic.values()) {
-            words.put(
+            keywords.put(
                     topic,
                     Vocabulary.words(texts, topic.key).stream()
                             .map(HeadingKeywordMatcher::spaced)
@@ -51,7 +51,7 @@ class HeadingKeywordMatcher {
     }
 
     boolean mentions(String text, Topic topic) {
-        return Objects.requireNonNull(words.get(topic)).stream().anyMatch(spaced(text)::contains);
+        return Objects.requireNonNull(keywords.get(topic)).stream().anyMatch(spaced(text)::contains);
     }
 
     /** Microsoft Forms numbers a repeated question, as in "Correo electrónico2". */

@@ -12,9 +12,9 @@ import java.util.stream.Collectors;
 import org.hito.annulment.batch.ImportItem;
 import org.hito.identity.People;
 import org.hito.initiative.Team;
-import org.hito.organisation.activity.Codes;
+import org.hito.organisation.activity.EconomicActivityCodes;
 import org.hito.organisation.activity.ImportedActivities;
-import org.hito.organisation.contact.Consent;
+import org.hito.organisation.contact.ImportedConsent;
 import org.hito.organisation.contact.ImportedContacts;
 import org.hito.platform.Cursor;
 import org.hito.platform.PageOf;
@@ -36,16 +36,16 @@ public class ImportDetails {
     public record ContactRow(int line, String name, String mail) {}
 
     /** Stored activity codes that the file replaces. */
-    public record ReplacedCodes(int line, UUID organisation, String name, Codes before, Codes after) {}
+    public record ReplacedCodes(int line, UUID organisation, String name, EconomicActivityCodes before, EconomicActivityCodes after) {}
 
-    private final DetailTable details;
+    private final ImportDetailTable details;
     private final ImportedActivities activities;
     private final ImportedContacts contacts;
     private final Team team;
     private final People people;
 
     ImportDetails(
-            DetailTable details, ImportedActivities activities, ImportedContacts contacts, Team team, People people) {
+            ImportDetailTable details, ImportedActivities activities, ImportedContacts contacts, Team team, People people) {
         this.details = details;
         this.activities = activities;
         this.contacts = contacts;
@@ -54,8 +54,8 @@ public class ImportDetails {
     }
 
     public Summary summary(OrganisationImport file, List<ImportEnrolment.Candidate> candidates) {
-        DetailTable.Counts counts = details.counts(file.id());
-        List<DetailTable.Person> reachable = details.people(
+        ImportDetailTable.Counts counts = details.counts(file.id());
+        List<ImportDetailTable.Person> reachable = details.people(
                 file.id(),
                 ownInitiatives(),
                 candidates.stream()
@@ -81,10 +81,10 @@ public class ImportDetails {
     /** Returns a page of the activity codes that the import will replace, in file order. */
     public PageOf<ReplacedCodes> replacedCodes(OrganisationImport file, @Nullable String after, int limit) {
         List<ReplacedCodes> found = new ArrayList<>();
-        List<DetailTable.Row> rows = details.withCodes(file.id(), OrganisationImportTable.line(after));
+        List<ImportDetailTable.Row> rows = details.withCodes(file.id(), OrganisationImportLoader.line(after));
         while (!rows.isEmpty() && found.size() <= limit) {
             Map<UUID, ImportedActivities.CodeChange> changes = activities.changes(codes(rows));
-            for (DetailTable.Row row : rows) {
+            for (ImportDetailTable.Row row : rows) {
                 ImportedActivities.CodeChange it = changes.remove(row.organisation());
                 if (it != null && !it.before().all().isEmpty()) {
                     found.add(new ReplacedCodes(row.line(), it.organisation(), it.name(), it.before(), it.after()));
@@ -97,14 +97,14 @@ public class ImportDetails {
 
     /** Call it once the organisations are registered. */
     void setCodes(OrganisationImport file, Consumer<List<ImportItem>> items) {
-        for (List<DetailTable.Row> rows = details.withCodes(file.id(), 0); !rows.isEmpty(); rows = next(file, rows)) {
+        for (List<ImportDetailTable.Row> rows = details.withCodes(file.id(), 0); !rows.isEmpty(); rows = next(file, rows)) {
             items.accept(activities.set(codes(rows)));
         }
     }
 
     /** Call it once the organisations have joined their initiative. */
-    List<ImportItem> recordContacts(OrganisationImport file, Consent consent) {
-        return contacts.record(candidates(details.people(file.id(), ownInitiatives(), List.of())), consent);
+    List<ImportItem> recordContacts(OrganisationImport file, ImportedConsent importedConsent) {
+        return contacts.record(candidates(details.people(file.id(), ownInitiatives(), List.of())), importedConsent);
     }
 
     /** Deletes the contacts and activity codes that were stored for the preview, once the import is confirmed. */
@@ -112,7 +112,7 @@ public class ImportDetails {
         details.delete(file.id());
     }
 
-    private List<DetailTable.Row> next(OrganisationImport file, List<DetailTable.Row> rows) {
+    private List<ImportDetailTable.Row> next(OrganisationImport file, List<ImportDetailTable.Row> rows) {
         return details.withCodes(file.id(), rows.get(rows.size() - 1).line());
     }
 
@@ -122,15 +122,15 @@ public class ImportDetails {
                 .toList();
     }
 
-    private static Map<UUID, Codes> codes(List<DetailTable.Row> rows) {
+    private static Map<UUID, EconomicActivityCodes> codes(List<ImportDetailTable.Row> rows) {
         return rows.stream()
                 .collect(Collectors.toMap(
-                        DetailTable.Row::organisation,
+                        ImportDetailTable.Row::organisation,
                         it -> Objects.requireNonNull(it.codes()),
                         (first, later) -> first));
     }
 
-    private static List<ImportedContacts.Candidate> candidates(List<DetailTable.Person> people) {
+    private static List<ImportedContacts.Candidate> candidates(List<ImportDetailTable.Person> people) {
         return people.stream()
                 .map(it -> new ImportedContacts.Candidate(it.organisation(), it.person()))
                 .toList();

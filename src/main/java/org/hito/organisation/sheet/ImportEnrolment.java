@@ -13,7 +13,7 @@ import org.hito.annulment.batch.ImportItem;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.organisation.correction.ImportedOrganisations;
-import org.hito.organisation.enrolment.ListEnrolment;
+import org.hito.organisation.enrolment.BulkEnrolment;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.OrganisationBatches;
 import org.hito.organisation.register.RegisterActorForm;
@@ -32,7 +32,7 @@ public class ImportEnrolment {
      * @param completed with the values that the user has stated for all firms
      */
     public record Candidate(
-            int line, @Nullable Organisation stored, Organisation completed, ListEnrolment.Verdict verdict) {
+            int line, @Nullable Organisation stored, Organisation completed, BulkEnrolment.Verdict verdict) {
 
         public boolean joins() {
             return !verdict.settled();
@@ -40,17 +40,17 @@ public class ImportEnrolment {
     }
 
     private final ImportTable table;
-    private final DetailTable details;
+    private final ImportDetailTable details;
     private final OrganisationBatches register;
-    private final ListEnrolment enrolment;
+    private final BulkEnrolment enrolment;
     private final ImportedOrganisations imported;
     private final InitiativeAccess access;
 
     ImportEnrolment(
             ImportTable table,
-            DetailTable details,
+            ImportDetailTable details,
             OrganisationBatches register,
-            ListEnrolment enrolment,
+            BulkEnrolment enrolment,
             ImportedOrganisations imported,
             InitiativeAccess access) {
         this.table = table;
@@ -62,8 +62,8 @@ public class ImportEnrolment {
     }
 
     static void requireFewEnough(int organisations) {
-        if (organisations > ListEnrolment.MAX_ORGANISATIONS) {
-            throw new BadInput("problem.list-enrolment-size", ListEnrolment.MAX_ORGANISATIONS);
+        if (organisations > BulkEnrolment.MAX_ORGANISATIONS) {
+            throw new BadInput("problem.list-enrolment-size", BulkEnrolment.MAX_ORGANISATIONS);
         }
     }
 
@@ -87,22 +87,22 @@ public class ImportEnrolment {
                 || initiatives().stream().noneMatch(it -> it.id().equals(choice.initiative()))) {
             return List.of();
         }
-        List<DetailTable.Row> rows = details.rows(file.id(), ListEnrolment.MAX_ORGANISATIONS);
+        List<ImportDetailTable.Row> rows = details.rows(file.id(), BulkEnrolment.MAX_ORGANISATIONS);
         Map<UUID, Organisation> stored = register.current(
-                rows.stream().map(DetailTable.Row::organisation).toList());
+                rows.stream().map(ImportDetailTable.Row::organisation).toList());
         Map<Integer, RegisterActorForm> fresh =
-                table.lines(file.id(), ImportTable.LineFilter.GOOD, 0, ListEnrolment.MAX_ORGANISATIONS).stream()
+                table.lines(file.id(), ImportTable.LineFilter.GOOD, 0, BulkEnrolment.MAX_ORGANISATIONS).stream()
                         .collect(Collectors.toMap(ImportLine::number, it -> Objects.requireNonNull(it.facts())));
-        Map<DetailTable.Row, Organisation> completed = new LinkedHashMap<>();
+        Map<ImportDetailTable.Row, Organisation> completed = new LinkedHashMap<>();
         Set<UUID> seen = new HashSet<>();
-        for (DetailTable.Row row : rows) {
+        for (ImportDetailTable.Row row : rows) {
             RegisterActorForm facts = fresh.get(row.line());
             Organisation it = facts == null ? stored.get(row.organisation()) : facts.organisation(row.organisation());
             if (it != null && seen.add(it.id())) {
                 completed.put(row, choice.complete(it));
             }
         }
-        Map<UUID, ListEnrolment.Verdict> verdicts =
+        Map<UUID, BulkEnrolment.Verdict> verdicts =
                 enrolment.verdicts(choice.initiative(), List.copyOf(completed.values()));
         return completed.entrySet().stream()
                 .map(it -> new Candidate(

@@ -30,9 +30,9 @@ public class ImportErrorWorkbook {
 
     private final MessageSource texts;
     private final OrganisationImporter importer;
-    private final OrganisationImportTable imports;
+    private final OrganisationImportLoader imports;
 
-    ImportErrorWorkbook(MessageSource texts, OrganisationImporter importer, OrganisationImportTable imports) {
+    ImportErrorWorkbook(MessageSource texts, OrganisationImporter importer, OrganisationImportLoader imports) {
         this.texts = texts;
         this.importer = importer;
         this.imports = imports;
@@ -48,15 +48,15 @@ public class ImportErrorWorkbook {
         ByteArrayOutputStream content = new ByteArrayOutputStream();
         try (Workbook workbook = new Workbook(content, "Hito", "1.0")) {
             Worksheet page = workbook.newWorksheet(text("actor.import.problems", locale));
-            int told = Math.max(sheet.header().size(), 1);
+            int errorColumn = Math.max(sheet.header().size(), 1);
             row(page, 0, sheet.header());
-            page.inlineString(0, told, text("actor.import.what", locale));
-            page.range(0, 0, 0, told).style().bold().set();
+            page.inlineString(0, errorColumn, text("actor.import.what", locale));
+            page.range(0, 0, 0, errorColumn).style().bold().set();
             page.freezePane(0, 1);
-            for (int i = 0; i < told; i++) {
+            for (int i = 0; i < errorColumn; i++) {
                 page.width(i, CELL);
             }
-            page.width(told, TOLD);
+            page.width(errorColumn, TOLD);
             int row = 0;
             for (Sheet.Line line : sheet.lines()) {
                 ImportLine found = wrong.get(line.number());
@@ -65,9 +65,9 @@ public class ImportErrorWorkbook {
                     row(
                             page,
                             row,
-                            IntStream.range(0, told).mapToObj(line::multiline).toList());
+                            IntStream.range(0, errorColumn).mapToObj(line::multiline).toList());
                     mark(page, row, read, found.errors());
-                    page.inlineString(row, told, instructions(read, found.errors(), locale));
+                    page.inlineString(row, errorColumn, instructions(read, found.errors(), locale));
                 }
             }
         }

@@ -21,7 +21,7 @@ public record ImportLine(
         @Nullable RegisterActorForm facts,
         List<FieldError> errors,
         @Nullable String similar,
-        @Nullable Correction correction,
+        @Nullable OrganisationRowCorrection correction,
         boolean digitWorkedOut) {
 
     ImportLine(
@@ -30,7 +30,7 @@ public record ImportLine(
             @Nullable RegisterActorForm facts,
             List<FieldError> errors,
             @Nullable String similar,
-            @Nullable Correction correction) {
+            @Nullable OrganisationRowCorrection correction) {
         this(number, name, facts, errors, similar, correction, false);
     }
 
@@ -54,7 +54,7 @@ public record ImportLine(
         return new ImportLine(number, name, facts, errors, other, correction, digitWorkedOut);
     }
 
-    ImportLine withCorrection(@Nullable Correction found) {
+    ImportLine withCorrection(@Nullable OrganisationRowCorrection found) {
         return new ImportLine(number, name, facts, errors, similar, found, digitWorkedOut);
     }
 

@@ -240,7 +240,7 @@ class ImportTable {
                 facts == null ? null : json.treeToValue(facts, RegisterActorForm.class),
                 errors == null ? List.of() : parsed.computeIfAbsent(errors, it -> json.readValue(it, ERRORS)),
                 row.getString("similar_to"),
-                correction == null ? null : json.readValue(correction, Correction.class),
+                correction == null ? null : json.readValue(correction, OrganisationRowCorrection.class),
                 workedOut);
     }
 

@@ -21,14 +21,14 @@ public class OrganisationColumns {
     /** The keys of the answers that also apply to the next file with the same headings. */
     public static final Set<String> REMEMBERED = Set.of(TaxIdCells.OWNER);
 
-    private final OrganisationSheetLabels words;
+    private final OrganisationSheetLabels sheetLabels;
     private final HeadingKeywordMatcher topics;
     private final ImportTarget target;
 
-    OrganisationColumns(OrganisationSheetLabels words, HeadingKeywordMatcher topics, MessageSource texts) {
-        this.words = words;
+    OrganisationColumns(OrganisationSheetLabels sheetLabels, HeadingKeywordMatcher topics, MessageSource texts) {
+        this.sheetLabels = sheetLabels;
         this.topics = topics;
-        Vocabulary<String> headings = words.columns().map(Column::name);
+        Vocabulary<String> headings = sheetLabels.columns().map(Column::name);
         for (DetailColumn it : DetailColumn.values()) {
             String key = Message.of(it).key();
             headings.add(it.name(), Vocabulary.words(texts, key))
@@ -76,6 +76,6 @@ public class OrganisationColumns {
     }
 
     private ColumnProposal proposal(Sheet sheet) {
-        return new ColumnProposal(sheet, words.recognise(target, sheet), words, topics);
+        return new ColumnProposal(sheet, sheetLabels.recognise(target, sheet), sheetLabels, topics);
     }
 }

@@ -37,14 +37,14 @@ final class OrganisationRowValidator {
     private static final List<String> OF_FIRMS = List.of("size", "chainLinks", "anchor");
 
     private final FormSchema schema;
-    private final Columns columns;
-    private final OrganisationSheetLabels words;
+    private final OrganisationSheetColumns organisationSheetColumns;
+    private final OrganisationSheetLabels sheetLabels;
     private final JsonMapper json;
 
-    OrganisationRowValidator(FormSchema schema, Columns columns, OrganisationSheetLabels words, JsonMapper json) {
+    OrganisationRowValidator(FormSchema schema, OrganisationSheetColumns organisationSheetColumns, OrganisationSheetLabels sheetLabels, JsonMapper json) {
         this.schema = schema;
-        this.columns = columns;
-        this.words = words;
+        this.organisationSheetColumns = organisationSheetColumns;
+        this.sheetLabels = sheetLabels;
         this.json = json;
     }
 
@@ -53,7 +53,7 @@ final class OrganisationRowValidator {
         Set<String> unread = errors.stream().map(FieldError::field).collect(Collectors.toSet());
         Sheet.Line line = read.withoutErrors();
         ObjectNode sent = toFormData(line, errors);
-        List<String> untold =
+        List<String> omitted =
                 Stream.of("anchor", "constituted").filter(it -> !sent.has(it)).toList();
         FormValidationResult outcome =
                 FormDataValidator.check(schema, sent, json.createObjectNode(), FormDataValidator.Mode.COMPLETE);
@@ -62,12 +62,12 @@ final class OrganisationRowValidator {
                 .forEach(it -> errors.add(withAllowedValues(it)));
         String taxId = sent.path("taxId").asString("");
         TaxIdRule.wrong(taxId).ifPresent(errors::add);
-        String name = columns.of(line, Column.NAME);
+        String name = organisationSheetColumns.of(line, Column.NAME);
         if (!errors.isEmpty()) {
             return new ImportLine(line.number(), cut(name), null, errors, null, null);
         }
         ObjectNode data = outcome.data();
-        data.remove(untold);
+        data.remove(omitted);
         return new ImportLine(
                         line.number(), name, json.treeToValue(data, RegisterActorForm.class), List.of(), null, null)
                 .withDigit(digitWorkedOut(line));
@@ -75,17 +75,17 @@ final class OrganisationRowValidator {
 
     /** Whether the row has a size, a chain link or an anchor mark that is ignored because it describes no firm. */
     boolean ignoresFirmData(Sheet.Line line) {
-        return !words.kind(columns.of(line, Column.KIND)).equals(ActorKind.FIRM.name())
-                && (!columns.of(line, Column.SIZE).isEmpty()
-                        || !columns.of(line, Column.CHAIN_LINKS).isEmpty()
-                        || Boolean.TRUE.equals(columns.answer(line, Column.ANCHOR)));
+        return !sheetLabels.kind(organisationSheetColumns.of(line, Column.KIND)).equals(ActorKind.FIRM.name())
+                && (!organisationSheetColumns.of(line, Column.SIZE).isEmpty()
+                        || !organisationSheetColumns.of(line, Column.CHAIN_LINKS).isEmpty()
+                        || Boolean.TRUE.equals(organisationSheetColumns.answer(line, Column.ANCHOR)));
     }
 
     /** Returns an error for each cell that holds a spreadsheet error value instead of data. */
     private List<FieldError> cellErrors(Sheet.Line line) {
         return Arrays.stream(Column.values())
-                .filter(it -> CellError.is(columns.of(line, it)))
-                .map(it -> new FieldError(it.field(), "type", Map.of("kind", "cell", "limit", columns.of(line, it))))
+                .filter(it -> CellError.is(organisationSheetColumns.of(line, it)))
+                .map(it -> new FieldError(it.field(), "type", Map.of("kind", "cell", "limit", organisationSheetColumns.of(line, it))))
                 .collect(Collectors.toCollection(ArrayList::new));
     }
 
@@ -102,18 +102,18 @@ final class OrganisationRowValidator {
             return error;
         }
         String known = Arrays.stream(choices)
-                .map(it -> words.word(it, LocaleContextHolder.getLocale()))
+                .map(it -> sheetLabels.word(it, LocaleContextHolder.getLocale()))
                 .collect(Collectors.joining(", "));
         return new FieldError(error.field(), error.code(), Map.of("kind", "words", "limit", known));
     }
 
     private ObjectNode toFormData(Sheet.Line line, List<FieldError> errors) {
         ObjectNode sent = json.createObjectNode();
-        text(sent, "name", columns.of(line, Column.NAME));
+        text(sent, "name", organisationSheetColumns.of(line, Column.NAME));
         text(sent, "taxId", taxId(line));
-        text(sent, "kind", words.kind(columns.of(line, Column.KIND)));
-        text(sent, "size", words.size(columns.of(line, Column.SIZE)));
-        List<String> links = words.links(columns.of(line, Column.CHAIN_LINKS)).stream()
+        text(sent, "kind", sheetLabels.kind(organisationSheetColumns.of(line, Column.KIND)));
+        text(sent, "size", sheetLabels.size(organisationSheetColumns.of(line, Column.SIZE)));
+        List<String> links = sheetLabels.links(organisationSheetColumns.of(line, Column.CHAIN_LINKS)).stream()
                 .limit(MOST_LINKS)
                 .toList();
         if (!links.isEmpty()) {
@@ -121,7 +121,7 @@ final class OrganisationRowValidator {
         }
         answer(line, Column.ANCHOR, "anchor", errors).ifPresent(it -> sent.put("anchor", it));
         answer(line, Column.CONSTITUTED, "constituted", errors).ifPresent(it -> sent.put("constituted", it));
-        text(sent, "municipality", columns.of(line, Column.MUNICIPALITY));
+        text(sent, "municipality", organisationSheetColumns.of(line, Column.MUNICIPALITY));
         if (!sent.path("kind").asString("").equals("FIRM")) {
             sent.remove(OF_FIRMS);
         }
@@ -130,7 +130,7 @@ final class OrganisationRowValidator {
 
     /** Returns the tax id in the form's format, or the cell unchanged if it is not a tax id. */
     private String taxId(Sheet.Line line) {
-        String written = columns.taxIds().of(line);
+        String written = organisationSheetColumns.taxIds().of(line);
         return TaxId.read(written)
                 .map(it -> it.taxId().digits() + "-" + it.checkDigit())
                 .orElse(written);
@@ -138,7 +138,7 @@ final class OrganisationRowValidator {
 
     /** Whether the cell has the tax id without its check digit. */
     private boolean digitWorkedOut(Sheet.Line line) {
-        String written = columns.taxIds().of(line);
+        String written = organisationSheetColumns.taxIds().of(line);
         String digits =
                 written.replaceFirst("[.,]0$", "").replaceAll("[^0-9]", "").replaceFirst("^0+", "");
         return TaxId.read(written)
@@ -147,11 +147,11 @@ final class OrganisationRowValidator {
     }
 
     private Optional<Boolean> answer(Sheet.Line line, Column column, String field, List<FieldError> errors) {
-        String written = columns.of(line, column);
+        String written = organisationSheetColumns.of(line, column);
         if (written.isEmpty()) {
             return Optional.empty();
         }
-        Boolean answer = columns.answer(line, column);
+        Boolean answer = organisationSheetColumns.answer(line, column);
         if (answer == null) {
             errors.add(new FieldError(field, "type", Map.of("kind", "answer")));
         }

@@ -41,18 +41,18 @@ public class OrganisationRowsReader {
     private static final String KIND = "kind";
 
     private final SheetReader reader;
-    private final OrganisationSheetLabels words;
+    private final OrganisationSheetLabels sheetLabels;
     private final MessageSource messages;
 
-    OrganisationRowsReader(SheetReader reader, OrganisationSheetLabels words, MessageSource messages) {
+    OrganisationRowsReader(SheetReader reader, OrganisationSheetLabels sheetLabels, MessageSource messages) {
         this.reader = reader;
-        this.words = words;
+        this.sheetLabels = sheetLabels;
         this.messages = messages;
     }
 
     /** Skips the organisations that are among the existing rows. */
     public GridRows.Imported read(FormField list, JsonNode existing, UploadedFile file) {
-        Mapping mapping = Mapping.of(new GridSchema(list, words), List.of(file.open(reader)), Answers.NONE);
+        Mapping mapping = Mapping.of(new FormListImportSchema(list, sheetLabels), List.of(file.open(reader)), Answers.NONE);
         mapping.requireValid(messages);
         List<FormField> fields = FormField.flatten(list.children());
         boolean asksKind = fields.stream().anyMatch(it -> it.key().equals(KIND));
@@ -115,14 +115,14 @@ public class OrganisationRowsReader {
 
     /** The register's export lists all chain links of a firm, and a form takes one. */
     private Optional<String> firstOfSeveralLinks(FormField field, Cell cell) {
-        return field.key().equals(GridSchema.CHAIN_LINK)
-                ? words.links(cell.text()).stream().findFirst().flatMap(it -> option(field, it))
+        return field.key().equals(FormListImportSchema.CHAIN_LINK)
+                ? sheetLabels.links(cell.text()).stream().findFirst().flatMap(it -> option(field, it))
                 : Optional.empty();
     }
 
     /** The option with this code or label, or else the only one whose label contains these words. */
     private Optional<String> option(FormField field, String cell) {
-        List<String> codes = List.of(words.kind(cell), words.size(cell), String.join(",", words.links(cell)));
+        List<String> codes = List.of(sheetLabels.kind(cell), sheetLabels.size(cell), String.join(",", sheetLabels.links(cell)));
         String typed = NameNormaliser.of(cell);
         List<FormOption> partial = field.options().stream()
                 .filter(it -> (" " + NameNormaliser.of(it.label()) + " ").contains(" " + typed + " "))

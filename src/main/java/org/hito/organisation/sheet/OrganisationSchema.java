@@ -27,11 +27,11 @@ class OrganisationSchema implements ImportSchema {
 
     static final String KIND = "kind";
 
-    private final OrganisationSheetLabels words;
+    private final OrganisationSheetLabels sheetLabels;
     private final OrganisationColumns columns;
 
-    OrganisationSchema(OrganisationSheetLabels words, OrganisationColumns columns) {
-        this.words = words;
+    OrganisationSchema(OrganisationSheetLabels sheetLabels, OrganisationColumns columns) {
+        this.sheetLabels = sheetLabels;
         this.columns = columns;
     }
 
@@ -46,7 +46,7 @@ class OrganisationSchema implements ImportSchema {
         if (startsAtDataRow(sheet)) {
             sheet = workbook.sheet(row -> 0, sheet.name(), headingRow);
         }
-        return sheet.withoutNotes(it -> words.is(it, OrganisationSheetLabels.Hint.ERRORS));
+        return sheet.withoutNotes(it -> sheetLabels.is(it, OrganisationSheetLabels.Hint.ERRORS));
     }
 
     /**
@@ -57,8 +57,8 @@ class OrganisationSchema implements ImportSchema {
         return knownHeadings(sheet.header()) == 1
                 && !sheet.lines().isEmpty()
                 && IntStream.range(0, sheet.header().size())
-                        .anyMatch(it -> words.isKind(sheet.header().get(it))
-                                && words.isKind(sheet.lines().get(0).cell(it)));
+                        .anyMatch(it -> sheetLabels.isKind(sheet.header().get(it))
+                                && sheetLabels.isKind(sheet.lines().get(0).cell(it)));
     }
 
     @Override

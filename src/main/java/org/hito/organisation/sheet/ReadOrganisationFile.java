@@ -52,35 +52,35 @@ class ReadOrganisationFile {
             ContactCells.PARTIAL,
             "actor.import.contact-value-ignored");
 
-    private final OrganisationSheetLabels words;
+    private final OrganisationSheetLabels sheetLabels;
     private final HeadingKeywordMatcher topics;
     private final OrganisationColumns proposals;
-    private final KnownLines known;
+    private final UnchangedRowFinder known;
     private final CorrectionFinder corrections;
     private final OrganisationBatches register;
     private final ImportedContacts contacts;
     private final ImportTable table;
-    private final DetailTable details;
+    private final ImportDetailTable details;
     private final People people;
     private final Clock clock;
     private final JsonMapper json;
     private final FormCommands commands;
 
     ReadOrganisationFile(
-            OrganisationSheetLabels words,
+            OrganisationSheetLabels sheetLabels,
             HeadingKeywordMatcher topics,
             OrganisationColumns proposals,
-            KnownLines known,
+            UnchangedRowFinder known,
             CorrectionFinder corrections,
             OrganisationBatches register,
             ImportedContacts contacts,
             ImportTable table,
-            DetailTable details,
+            ImportDetailTable details,
             People people,
             Clock clock,
             JsonMapper json,
             FormCommands commands) {
-        this.words = words;
+        this.sheetLabels = sheetLabels;
         this.topics = topics;
         this.proposals = proposals;
         this.known = known;
@@ -98,7 +98,7 @@ class ReadOrganisationFile {
     /** Replaces the user's previous preview, unless that was confirmed. A preview of the same upload passes on its enrolment. */
     OrganisationImport read(Upload upload, ImportProgress.Task progress) {
         MappedSheet mapped = upload.mapping().sheet();
-        Columns columns = Columns.of(mapped, proposals.taxIds(mapped));
+        OrganisationSheetColumns organisationSheetColumns = OrganisationSheetColumns.of(mapped, proposals.taxIds(mapped));
         UUID person = people.current().id();
         UUID id = UUID.randomUUID();
         EnrolmentChoice enrolment = table.last(person)
@@ -108,10 +108,10 @@ class ReadOrganisationFile {
                 .orElseGet(
                         () -> upload.scope() == null ? null : new EnrolmentChoice(upload.scope(), null, false, null));
         table.dropOpen(person);
-        table.add(preview(id, upload, columns), person);
-        FileRows rows = new FileRows(id, upload.id(), columns);
-        progress.expect(columns.lines().size());
-        progress.inBatches(columns.lines(), rows::store);
+        table.add(preview(id, upload, organisationSheetColumns), person);
+        FileRows rows = new FileRows(id, upload.id(), organisationSheetColumns);
+        progress.expect(organisationSheetColumns.lines().size());
+        progress.inBatches(organisationSheetColumns.lines(), rows::store);
         table.summarise(id, summary(upload.mapping(), rows.warnings), rows.unchanged);
         if (enrolment != null) {
             ImportEnrolment.requireFewEnough(rows.listed.size());
@@ -120,7 +120,7 @@ class ReadOrganisationFile {
         return table.find(id, person).orElseThrow();
     }
 
-    private OrganisationImport preview(UUID id, Upload upload, Columns columns) {
+    private OrganisationImport preview(UUID id, Upload upload, OrganisationSheetColumns organisationSheetColumns) {
         return new OrganisationImport(
                 id,
                 upload.fileName(),
@@ -128,14 +128,14 @@ class ReadOrganisationFile {
                 clock.instant(),
                 OrganisationImport.Status.PREVIEWED,
                 upload.id(),
-                columns.all(),
-                columns.unused(),
-                columns.kind(),
-                columns.mapped().sheet().left().stream()
+                organisationSheetColumns.all(),
+                organisationSheetColumns.unused(),
+                organisationSheetColumns.kind(),
+                organisationSheetColumns.mapped().sheet().left().stream()
                         .filter(it -> SkippedPart.of(it).isPresent())
                         .toList(),
                 null,
-                columns.lines().size(),
+                organisationSheetColumns.lines().size(),
                 0,
                 0,
                 0,
@@ -168,15 +168,15 @@ class ReadOrganisationFile {
         private final Map<String, List<Integer>> warnings = new LinkedHashMap<>();
         private int unchanged;
 
-        FileRows(UUID id, UUID upload, Columns columns) {
+        FileRows(UUID id, UUID upload, OrganisationSheetColumns organisationSheetColumns) {
             this.id = id;
             this.upload = upload;
             check = new OrganisationRowValidator(
-                    commands.form(RegisterOrganisation.class, null).schema(), columns, words, json);
-            activities = new ActivityCells(columns.mapped());
-            persons = new ContactCells(columns.mapped(), contacts.personFields(), topics);
+                    commands.form(RegisterOrganisation.class, null).schema(), organisationSheetColumns, sheetLabels, json);
+            activities = new ActivityCells(organisationSheetColumns.mapped());
+            persons = new ContactCells(organisationSheetColumns.mapped(), contacts.personFields(), topics);
             comparison = new RowComparison(
-                    id, columns, check, known, corrections, new DuplicateLineFinder(register), persons.present());
+                    id, organisationSheetColumns, check, known, corrections, new DuplicateLineFinder(register), persons.present());
         }
 
         void store(List<Sheet.Line> rows) {
@@ -185,8 +185,8 @@ class ReadOrganisationFile {
             unchanged += rows.size() - batch.lines().size();
             Set<Integer> changing =
                     batch.lines().stream().map(ImportLine::number).collect(Collectors.toSet());
-            List<DetailTable.Row> organisations = new ArrayList<>();
-            List<DetailTable.Person> named = new ArrayList<>();
+            List<ImportDetailTable.Row> organisations = new ArrayList<>();
+            List<ImportDetailTable.Person> named = new ArrayList<>();
             for (Sheet.Line row : rows) {
                 UUID organisation = batch.organisations().get(row.number());
                 if (organisation == null) {
@@ -195,13 +195,13 @@ class ReadOrganisationFile {
                 warn(row, changing.contains(row.number()) && check.ignoresFirmData(row) ? NOT_FIRMS : null);
                 warn(row, batch.repeated().contains(row.number()) ? REPEATED : null);
                 if (listed.add(organisation)) {
-                    organisations.add(new DetailTable.Row(row.number(), organisation, activities.of(row)));
+                    organisations.add(new ImportDetailTable.Row(row.number(), organisation, activities.of(row)));
                     warn(row, activities.hasInvalidCode(row) ? INVALID_CODE : null);
                 }
                 ContactCells.Result contact = persons.of(row);
                 warn(row, contact.warning());
                 if (contact.person() != null) {
-                    named.add(new DetailTable.Person(row.number(), organisation, contact.person()));
+                    named.add(new ImportDetailTable.Person(row.number(), organisation, contact.person()));
                 }
             }
             details.add(id, organisations);

@@ -39,12 +39,12 @@ public class RegisterExport {
     private static final int WIDE = 44;
 
     private final Organisations organisations;
-    private final OrganisationSheetLabels words;
+    private final OrganisationSheetLabels sheetLabels;
     private final MessageSource texts;
 
-    RegisterExport(Organisations organisations, OrganisationSheetLabels words, MessageSource texts) {
+    RegisterExport(Organisations organisations, OrganisationSheetLabels sheetLabels, MessageSource texts) {
         this.organisations = organisations;
-        this.words = words;
+        this.sheetLabels = sheetLabels;
         this.texts = texts;
     }
 
@@ -95,11 +95,11 @@ public class RegisterExport {
             Column about = choices[0] instanceof ActorKind
                     ? Column.KIND
                     : choices[0] instanceof FirmSize ? Column.SIZE : Column.CHAIN_LINKS;
-            sheet.value(0, column, words.word(about, locale));
+            sheet.value(0, column, sheetLabels.word(about, locale));
             sheet.style(0, column).bold().set();
             sheet.width(column, WIDE);
             for (int i = 0; i < choices.length; i++) {
-                sheet.value(i + 1, column, words.word(choices[i], locale));
+                sheet.value(i + 1, column, sheetLabels.word(choices[i], locale));
             }
             column++;
         }
@@ -122,7 +122,7 @@ public class RegisterExport {
     }
 
     private List<String> headings(Locale locale) {
-        return COLUMNS.stream().map(it -> words.word(it, locale)).toList();
+        return COLUMNS.stream().map(it -> sheetLabels.word(it, locale)).toList();
     }
 
     private List<String> cells(Organisation it, Locale locale) {
@@ -134,12 +134,12 @@ public class RegisterExport {
         return switch (column) {
             case NAME -> it.name();
             case TAX_ID -> it.taxId() == null ? "" : it.taxId().toString();
-            case KIND -> words.word(it.kind(), locale);
-            case SIZE -> words.word(it.size(), locale);
+            case KIND -> sheetLabels.word(it.kind(), locale);
+            case SIZE -> sheetLabels.word(it.size(), locale);
             case CHAIN_LINKS ->
-                it.chainLinks().stream().map(link -> words.word(link, locale)).collect(Collectors.joining("; "));
-            case ANCHOR -> it.anchor() ? words.word(true, locale) : "";
-            case CONSTITUTED -> words.word(it.constituted(), locale);
+                it.chainLinks().stream().map(link -> sheetLabels.word(link, locale)).collect(Collectors.joining("; "));
+            case ANCHOR -> it.anchor() ? sheetLabels.word(true, locale) : "";
+            case CONSTITUTED -> sheetLabels.word(it.constituted(), locale);
             case MUNICIPALITY -> it.municipality() == null ? "" : it.municipality();
             case CHECK_DIGIT -> "";
         };

@@ -23,9 +23,9 @@ final class RowComparison {
     record Batch(List<ImportLine> lines, Map<Integer, UUID> organisations, Set<Integer> repeated) {}
 
     private final UUID file;
-    private final Columns columns;
+    private final OrganisationSheetColumns organisationSheetColumns;
     private final OrganisationRowValidator check;
-    private final KnownLines known;
+    private final UnchangedRowFinder known;
     private final CorrectionFinder corrections;
     private final DuplicateLineFinder duplicateLineFinder;
     private final Set<UUID> registered = new HashSet<>();
@@ -35,14 +35,14 @@ final class RowComparison {
 
     RowComparison(
             UUID file,
-            Columns columns,
+            OrganisationSheetColumns organisationSheetColumns,
             OrganisationRowValidator check,
-            KnownLines known,
+            UnchangedRowFinder known,
             CorrectionFinder corrections,
             DuplicateLineFinder duplicateLineFinder,
             boolean namesPeople) {
         this.file = file;
-        this.columns = columns;
+        this.organisationSheetColumns = organisationSheetColumns;
         this.check = check;
         this.known = known;
         this.corrections = corrections;
@@ -51,7 +51,7 @@ final class RowComparison {
     }
 
     Batch of(List<Sheet.Line> rows) {
-        Map<Integer, UUID> organisations = new HashMap<>(known.of(rows, columns));
+        Map<Integer, UUID> organisations = new HashMap<>(known.of(rows, organisationSheetColumns));
         Map<String, Integer> firstRows = new HashMap<>();
         Map<Integer, String> repeated = new HashMap<>();
         List<ImportLine> checked = new ArrayList<>();
@@ -96,7 +96,7 @@ final class RowComparison {
 
     /** Marks corrections, conflicts and similar names, and drops the lines that change nothing. */
     private List<ImportLine> compare(List<ImportLine> checked, Map<Integer, UUID> organisations) {
-        CorrectionFinder.Found found = corrections.in(checked, columns.has(Column.KIND), registered);
+        CorrectionFinder.Found found = corrections.in(checked, organisationSheetColumns.has(Column.KIND), registered);
         organisations.putAll(found.same());
         found.lines().forEach((line, it) -> organisations.put(line, it.organisation()));
         List<ImportLine> lines = duplicateLineFinder.markSimilar(duplicateLineFinder.markDuplicates(checked.stream()

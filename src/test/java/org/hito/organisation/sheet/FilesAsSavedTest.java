@@ -215,9 +215,9 @@ class FilesAsSavedTest {
 
     private ImportLine check(String text, ActorKind kind) {
         MappedSheet mapped = map(text, kind).sheet();
-        Columns columns = Columns.of(mapped, proposals.taxIds(mapped));
-        return new OrganisationRowValidator(forms.latest("register-actor").schema(), columns, words, json)
-                .check(columns.lines().get(0));
+        OrganisationSheetColumns organisationSheetColumns = OrganisationSheetColumns.of(mapped, proposals.taxIds(mapped));
+        return new OrganisationRowValidator(forms.latest("register-actor").schema(), organisationSheetColumns, words, json)
+                .check(organisationSheetColumns.lines().get(0));
     }
 
     private Mapping map(String text, ActorKind kind) {

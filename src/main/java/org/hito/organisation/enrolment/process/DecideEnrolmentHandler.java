@@ -22,19 +22,19 @@ class DecideEnrolmentHandler implements FormHandler<DecideEnrolmentForm> {
 
     private final Enrolments enrolments;
     private final DecideEnrolment decide;
-    private final InitiativeLabels words;
+    private final InitiativeLabels labels;
     private final MessageSource texts;
     private final JsonMapper json;
 
     DecideEnrolmentHandler(
             Enrolments enrolments,
             DecideEnrolment decide,
-            InitiativeLabels words,
+            InitiativeLabels labels,
             MessageSource texts,
             JsonMapper json) {
         this.enrolments = enrolments;
         this.decide = decide;
-        this.words = words;
+        this.labels = labels;
         this.texts = texts;
         this.json = json;
     }
@@ -51,7 +51,7 @@ class DecideEnrolmentHandler implements FormHandler<DecideEnrolmentForm> {
             data.put("why", enrolment.why());
         }
         if (enrolment.primaryInitiative() != null) {
-            data.put("identity", words.of(enrolment.primaryInitiative()));
+            data.put("identity", labels.of(enrolment.primaryInitiative()));
         }
         return FormPrefill.of(data);
     }

@@ -3,7 +3,7 @@ package org.hito.organisation.enrolment.process;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.form.FormOption;
-import org.hito.organisation.enrolment.DeclareIdentity;
+import org.hito.organisation.enrolment.DeclarePrimaryInitiative;
 import org.hito.organisation.enrolment.Enrolment;
 import org.hito.organisation.enrolment.Enrolments;
 import org.hito.workflow.task.FormHandler;
@@ -17,15 +17,15 @@ import tools.jackson.databind.json.JsonMapper;
 class DeclarePrimaryIdentityHandler implements FormHandler<DeclarePrimaryIdentityForm> {
 
     private final Enrolments enrolments;
-    private final DeclareIdentity declare;
-    private final InitiativeLabels words;
+    private final DeclarePrimaryInitiative declare;
+    private final InitiativeLabels labels;
     private final JsonMapper json;
 
     DeclarePrimaryIdentityHandler(
-            Enrolments enrolments, DeclareIdentity declare, InitiativeLabels words, JsonMapper json) {
+            Enrolments enrolments, DeclarePrimaryInitiative declare, InitiativeLabels labels, JsonMapper json) {
         this.enrolments = enrolments;
         this.declare = declare;
-        this.words = words;
+        this.labels = labels;
         this.json = json;
     }
 
@@ -37,7 +37,7 @@ class DeclarePrimaryIdentityHandler implements FormHandler<DeclarePrimaryIdentit
                 Map.of(
                         "initiatives",
                         enrolments.choices(enrolment).stream()
-                                .map(it -> new FormOption(it.toString(), words.of(it)))
+                                .map(it -> new FormOption(it.toString(), labels.of(it)))
                                 .toList()));
     }
 

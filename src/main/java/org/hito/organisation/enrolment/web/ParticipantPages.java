@@ -13,7 +13,7 @@ import org.hito.initiative.InitiativeFrames;
 import org.hito.organisation.contact.NewsSubscribers;
 import org.hito.organisation.enrolment.Enrolment;
 import org.hito.organisation.enrolment.Enrolments;
-import org.hito.organisation.enrolment.ListEnrolment;
+import org.hito.organisation.enrolment.BulkEnrolment;
 import org.hito.organisation.enrolment.RequestEnrolment;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.ParticipantRegister;
@@ -57,7 +57,7 @@ class ParticipantPages {
     private final InitiativeFrames frames;
     private final Commands commands;
     private final Lists lists;
-    private final ListEnrolment listEnrolment;
+    private final BulkEnrolment bulkEnrolment;
     private final ParticipantRegionSection region;
 
     ParticipantPages(
@@ -69,7 +69,7 @@ class ParticipantPages {
             InitiativeFrames frames,
             Commands commands,
             Lists lists,
-            ListEnrolment listEnrolment,
+            BulkEnrolment bulkEnrolment,
             ParticipantRegionSection region) {
         this.register = register;
         this.subscribers = subscribers;
@@ -79,7 +79,7 @@ class ParticipantPages {
         this.frames = frames;
         this.commands = commands;
         this.lists = lists;
-        this.listEnrolment = listEnrolment;
+        this.bulkEnrolment = bulkEnrolment;
         this.region = region;
     }
 
@@ -119,7 +119,7 @@ class ParticipantPages {
         InitiativeFrame frame = frames.of(initiative);
         model.addAttribute("initiative", frame);
         region.addTo(model, initiative, proposals);
-        model.addAttribute("mayImport", listEnrolment.permission(initiative).isGranted());
+        model.addAttribute("mayImport", bulkEnrolment.permission(initiative).isGranted());
         model.addAttribute(
                 "mayPropose", frame.endedOn() == null && commands.permits(RequestEnrolment.class, initiative));
         model.addAttribute(

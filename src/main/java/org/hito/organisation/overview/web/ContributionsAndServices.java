@@ -78,9 +78,9 @@ class ContributionsAndServices {
                 : Optional.of(new Section(topic, text(title), null, lines, List.of(figure)));
     }
 
-    private Figure counted(String words, PageOf<?> page) {
+    private Figure counted(String messageKey, PageOf<?> page) {
         int number = page.items().size();
-        return new Figure(page.next() == null ? String.valueOf(number) : number + "+", text(words, number));
+        return new Figure(page.next() == null ? String.valueOf(number) : number + "+", text(messageKey, number));
     }
 
     private String text(String key, Object... args) {

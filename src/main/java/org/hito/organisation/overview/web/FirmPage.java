@@ -133,7 +133,7 @@ class FirmPage {
                         it.size() == null ? "" : messages.getMessage("FirmSize." + it.size(), null, locale),
                         it.anchor() ? messages.getMessage("actor.anchor", null, locale) : "",
                         Objects.requireNonNullElse(it.municipality(), ""))
-                .filter(words -> !words.isEmpty())
+                .filter(text -> !text.isEmpty())
                 .collect(Collectors.joining(" · "));
     }
 

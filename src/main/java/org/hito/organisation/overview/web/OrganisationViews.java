@@ -44,7 +44,7 @@ class OrganisationViews implements ApiView<Organisation, OrganisationJson> {
                 it,
                 initiatives.stream().map(OrganisationViews::named).toList(),
                 contributionsAndServices.committed(it.id(), initiatives).stream()
-                        .map(told -> new OrganisationJson.Committed(named(told.initiative()), told.commitment()))
+                        .map(entry -> new OrganisationJson.Committed(named(entry.initiative()), entry.commitment()))
                         .toList(),
                 primary == null ? null : new OrganisationJson.Named(primary.id(), primary.name()),
                 organisations.similar(it).stream()

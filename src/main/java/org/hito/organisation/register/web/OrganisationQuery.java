@@ -40,18 +40,18 @@ public record OrganisationQuery(
 
     /** The non-empty parameters, for the audit log and for links. */
     public Map<String, String> told() {
-        Map<String, String> told = new LinkedHashMap<>();
-        told.put("q", text(q));
-        told.put("kind", text(kind));
-        told.put("size", text(size));
-        told.put("municipality", text(municipality));
-        told.put("initiative", text(initiative));
-        told.values().removeIf(String::isEmpty);
+        Map<String, String> parameters = new LinkedHashMap<>();
+        parameters.put("q", text(q));
+        parameters.put("kind", text(kind));
+        parameters.put("size", text(size));
+        parameters.put("municipality", text(municipality));
+        parameters.put("initiative", text(initiative));
+        parameters.values().removeIf(String::isEmpty);
         if (taxId != null) {
             // An empty tax id matches nobody, so it stays.
-            told.put("taxId", text(taxId));
+            parameters.put("taxId", text(taxId));
         }
-        return told;
+        return parameters;
     }
 
     /** The same as a query string, without the question mark. */

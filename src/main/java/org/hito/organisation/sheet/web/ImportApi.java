@@ -8,10 +8,10 @@ import java.util.UUID;
 import org.hito.command.NotACommand;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.sheet.Column;
-import org.hito.organisation.sheet.FileCorrections;
+import org.hito.organisation.sheet.OrganisationImportCorrections;
 import org.hito.organisation.sheet.ImportDetails;
 import org.hito.organisation.sheet.OrganisationImport;
-import org.hito.organisation.sheet.OrganisationImportTable;
+import org.hito.organisation.sheet.OrganisationImportLoader;
 import org.hito.organisation.sheet.OrganisationImporter;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
@@ -39,15 +39,15 @@ import org.springframework.web.multipart.MultipartFile;
 class ImportApi {
 
     private final OrganisationImporter importer;
-    private final OrganisationImportTable imports;
-    private final FileCorrections corrections;
+    private final OrganisationImportLoader imports;
+    private final OrganisationImportCorrections corrections;
     private final ImportJson json;
     private final ImportDetails details;
 
     ImportApi(
             OrganisationImporter importer,
-            OrganisationImportTable imports,
-            FileCorrections corrections,
+            OrganisationImportLoader imports,
+            OrganisationImportCorrections corrections,
             ImportJson json,
             ImportDetails details) {
         this.importer = importer;
@@ -113,7 +113,7 @@ class ImportApi {
             summary = "List the imported rows that differ from the register",
             description =
                     "Shows the differences by field. These rows count as invalid, because they add no organisation.")
-    PageOf<FileCorrections.Corrected> corrections(
+    PageOf<OrganisationImportCorrections.Corrected> corrections(
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {

@@ -20,7 +20,7 @@ import org.hito.organisation.sheet.ImportDetails;
 import org.hito.organisation.sheet.ImportEnrolment;
 import org.hito.organisation.sheet.ImportLine;
 import org.hito.organisation.sheet.OrganisationImport;
-import org.hito.organisation.sheet.OrganisationImportTable;
+import org.hito.organisation.sheet.OrganisationImportLoader;
 import org.hito.organisation.sheet.SkippedPart;
 import org.hito.organisation.sheet.TakenColumn;
 import org.hito.platform.CommunityCalendar;
@@ -115,14 +115,14 @@ class ImportJson implements ApiView<OrganisationImport, ImportJson.Read> {
 
     private final MessageSource messages;
     private final CommunityCalendar calendar;
-    private final OrganisationImportTable imports;
+    private final OrganisationImportLoader imports;
     private final ImportEnrolment enrolment;
     private final ImportDetails details;
 
     ImportJson(
             MessageSource messages,
             CommunityCalendar calendar,
-            OrganisationImportTable imports,
+            OrganisationImportLoader imports,
             ImportEnrolment enrolment,
             ImportDetails details) {
         this.messages = messages;

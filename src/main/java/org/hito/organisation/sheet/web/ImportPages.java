@@ -8,11 +8,11 @@ import org.hito.organisation.contact.ConsentWay;
 import org.hito.organisation.contact.ContactPurpose;
 import org.hito.organisation.register.ChainLink;
 import org.hito.organisation.register.Organisations;
-import org.hito.organisation.sheet.FileCorrections;
+import org.hito.organisation.sheet.OrganisationImportCorrections;
 import org.hito.organisation.sheet.ImportDetails;
 import org.hito.organisation.sheet.ImportEnrolment;
 import org.hito.organisation.sheet.OrganisationImport;
-import org.hito.organisation.sheet.OrganisationImportTable;
+import org.hito.organisation.sheet.OrganisationImportLoader;
 import org.hito.organisation.sheet.OrganisationImporter;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
@@ -38,8 +38,8 @@ class ImportPages {
     private static final int SAMPLE = 5;
     private static final int SIMILAR = 50;
 
-    private final OrganisationImportTable imports;
-    private final FileCorrections corrections;
+    private final OrganisationImportLoader imports;
+    private final OrganisationImportCorrections corrections;
     private final Organisations organisations;
     private final ImportJson json;
     private final OrganisationImporter importer;
@@ -48,8 +48,8 @@ class ImportPages {
     private final ImportDetails details;
 
     ImportPages(
-            OrganisationImportTable imports,
-            FileCorrections corrections,
+            OrganisationImportLoader imports,
+            OrganisationImportCorrections corrections,
             Organisations organisations,
             ImportJson json,
             OrganisationImporter importer,

@@ -9,7 +9,7 @@ import org.hito.organisation.register.OrganisationFilter;
 import org.hito.organisation.register.Organisations;
 import org.hito.organisation.register.web.OrganisationQuery;
 import org.hito.organisation.sheet.ImportErrorWorkbook;
-import org.hito.organisation.sheet.OrganisationImportTable;
+import org.hito.organisation.sheet.OrganisationImportLoader;
 import org.hito.organisation.sheet.RegisterExport;
 import org.hito.organisation.sheet.SheetFormat;
 import org.hito.platform.Ids;
@@ -30,18 +30,18 @@ class SheetDownloads {
 
     private final Organisations organisations;
     private final RegisterExport export;
-    private final OrganisationImportTable imports;
-    private final ImportErrorWorkbook toMend;
+    private final OrganisationImportLoader imports;
+    private final ImportErrorWorkbook errorWorkbook;
 
     SheetDownloads(
             Organisations organisations,
             RegisterExport export,
-            OrganisationImportTable imports,
-            ImportErrorWorkbook toMend) {
+            OrganisationImportLoader imports,
+            ImportErrorWorkbook errorWorkbook) {
         this.organisations = organisations;
         this.export = export;
         this.imports = imports;
-        this.toMend = toMend;
+        this.errorWorkbook = errorWorkbook;
     }
 
     @GetMapping({"/actors.csv", "/api/actors.csv"})
@@ -81,14 +81,14 @@ class SheetDownloads {
             description =
                     "Invalid cells are coloured, and the last column says how to fix them. Upload the corrected workbook again.")
     void toMend(@PathVariable String id, Locale locale, HttpServletResponse response) throws IOException {
-        byte[] content = toMend.of(imports.get(Ids.of(id, "problem.actor-import-not-found")), locale);
+        byte[] content = errorWorkbook.of(imports.get(Ids.of(id, "problem.actor-import-not-found")), locale);
         startDownload(SheetFormat.XLSX, "to-mend", response).write(content);
     }
 
-    private void write(SheetFormat format, OrganisationQuery asked, Locale locale, HttpServletResponse response)
+    private void write(SheetFormat format, OrganisationQuery query, Locale locale, HttpServletResponse response)
             throws IOException {
-        OrganisationFilter filter = asked.filter();
-        organisations.logExport(extension(format), asked.told());
+        OrganisationFilter filter = query.filter();
+        organisations.logExport(extension(format), query.told());
         export.write(format, filter, locale, startDownload(format, "actors", response));
     }
 

@@ -28,17 +28,17 @@ import org.springframework.stereotype.Component;
  * changes. The others stay listed until the file is deleted.
  */
 @Component
-public class FileCorrections {
+public class OrganisationImportCorrections {
 
-    private final OrganisationImportTable imports;
+    private final OrganisationImportLoader imports;
     private final ImportTable table;
     private final OrganisationBatches register;
     private final RegisterExport export;
     private final ImportedOrganisations imported;
     private final ImportBatches batches;
 
-    FileCorrections(
-            OrganisationImportTable imports,
+    OrganisationImportCorrections(
+            OrganisationImportLoader imports,
             ImportTable table,
             OrganisationBatches register,
             RegisterExport export,
@@ -91,7 +91,7 @@ public class FileCorrections {
     OrganisationImport apply(UUID id, @Nullable List<SelectedCorrection> taken) {
         register.lock();
         table.lock(id);
-        Map<Integer, SelectedCorrection> asked = taken == null
+        Map<Integer, SelectedCorrection> selected = taken == null
                 ? Map.of()
                 : taken.stream()
                         .filter(Objects::nonNull)
@@ -101,9 +101,9 @@ public class FileCorrections {
         AtomicBoolean found = new AtomicBoolean();
         table.inBatches(id, ImportTable.LineFilter.CORRECTING, some -> {
             List<ImportLine> lines = some.stream()
-                    .filter(it -> taken == null || asked.containsKey(it.number()))
+                    .filter(it -> taken == null || selected.containsKey(it.number()))
                     .toList();
-            batches.add(batch, correct(lines, asked));
+            batches.add(batch, correct(lines, selected));
             table.markCorrected(id, lines.stream().map(ImportLine::number).toList());
             found.compareAndSet(false, !lines.isEmpty());
         });
@@ -114,12 +114,12 @@ public class FileCorrections {
         return imports.get(id);
     }
 
-    private List<ImportItem> correct(List<ImportLine> lines, Map<Integer, SelectedCorrection> asked) {
+    private List<ImportItem> correct(List<ImportLine> lines, Map<Integer, SelectedCorrection> selected) {
         Map<UUID, Organisation> registered = registered(lines);
         List<ImportItem> items = new ArrayList<>();
         for (ImportLine line : lines) {
             Organisation before = registered.get(correction(line).organisation());
-            SelectedCorrection of = asked.get(line.number());
+            SelectedCorrection of = selected.get(line.number());
             Organisation after = before == null ? null : correction(line).of(before, it -> of == null || of.holds(it));
             if (before != null && after != null && !after.equals(before)) {
                 items.add(correct(before, after));
@@ -159,7 +159,7 @@ public class FileCorrections {
                 lines.stream().map(it -> correction(it).organisation()).toList());
     }
 
-    private static Correction correction(ImportLine line) {
+    private static OrganisationRowCorrection correction(ImportLine line) {
         return Objects.requireNonNull(line.correction());
     }
 }

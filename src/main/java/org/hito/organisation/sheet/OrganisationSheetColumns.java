@@ -19,22 +19,22 @@ import org.jspecify.annotations.Nullable;
  *
  * @param kind of all rows, if no column has it
  */
-record Columns(MappedSheet mapped, @Nullable ActorKind kind, TaxIdCells taxIds) {
+record OrganisationSheetColumns(MappedSheet mapped, @Nullable ActorKind kind, TaxIdCells taxIds) {
 
     /** A chamber writes "73001 - IBAGUE". */
     private static final Pattern MUNICIPALITY_CODE = Pattern.compile("^[0-9]{4,5} ?- ?(?=\\p{L})");
 
     private static final int LONGEST_HEADING = 60;
 
-    static Columns of(MappedSheet mapped, TaxIdCells taxIds) {
+    static OrganisationSheetColumns of(MappedSheet mapped, TaxIdCells taxIds) {
         if (mapped.has(Column.KIND.name())) {
-            return new Columns(mapped, null, taxIds);
+            return new OrganisationSheetColumns(mapped, null, taxIds);
         }
         ActorKind kind = mapped.answers().get(OrganisationSchema.KIND, ActorKind.class);
         if (kind == null) {
             throw new BadInput("problem.actor-import-kind-missing");
         }
-        return new Columns(mapped, kind, taxIds);
+        return new OrganisationSheetColumns(mapped, kind, taxIds);
     }
 
     List<Sheet.Line> lines() {

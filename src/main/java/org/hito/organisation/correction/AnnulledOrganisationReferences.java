@@ -7,7 +7,7 @@ import java.util.UUID;
  * Finds and deletes a module's annulled records that still refer to an organisation. They do not prevent annulling the
  * organisation, and are deleted with it.
  */
-public interface AnnulledUses {
+public interface AnnulledOrganisationReferences {
 
     /** The ids of those that the current user may remove. */
     List<UUID> of(UUID[] organisations);

@@ -17,13 +17,13 @@ import org.springframework.stereotype.Component;
 
 /** Reads the current user's uploaded spreadsheets and their lines. */
 @Component
-public class OrganisationImportTable implements SubjectLoader<OrganisationImport> {
+public class OrganisationImportLoader implements SubjectLoader<OrganisationImport> {
 
     private final Organisations organisations;
     private final ImportTable table;
     private final People people;
 
-    OrganisationImportTable(Organisations organisations, ImportTable table, People people) {
+    OrganisationImportLoader(Organisations organisations, ImportTable table, People people) {
         this.organisations = organisations;
         this.table = table;
         this.people = people;

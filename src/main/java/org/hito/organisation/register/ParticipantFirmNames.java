@@ -10,11 +10,11 @@ import org.springframework.stereotype.Component;
 
 /** Gives other modules the names and ids of the firms among an initiative's participants. */
 @Component
-class FirmsOfRegister implements FirmsOfCluster {
+class ParticipantFirmNames implements FirmsOfCluster {
 
     private final ParticipantTable store;
 
-    FirmsOfRegister(ParticipantTable store) {
+    ParticipantFirmNames(ParticipantTable store) {
         this.store = store;
     }
 

@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Undoes {@link ListEnrolment#add}. A new participant leaves the initiative, and an earlier one returns to its former status. */
+/** Undoes {@link BulkEnrolment#add}. A new participant leaves the initiative, and an earlier one returns to its former status. */
 @Component
-class ListEnrolmentReversal implements ImportReversal {
+class BulkEnrolmentReversal implements ImportReversal {
 
     private final JdbcClient jdbc;
     private final EnrolmentTable enrolments;
@@ -35,7 +35,7 @@ class ListEnrolmentReversal implements ImportReversal {
     private final CurrentUser currentUser;
     private final AuditLog auditLog;
 
-    ListEnrolmentReversal(
+    BulkEnrolmentReversal(
             JdbcClient jdbc,
             EnrolmentTable enrolments,
             DropEnrolment drop,
@@ -56,44 +56,44 @@ class ListEnrolmentReversal implements ImportReversal {
 
     @Override
     public String type() {
-        return ListEnrolment.ITEM_TYPE;
+        return BulkEnrolment.ITEM_TYPE;
     }
 
     @Override
     public Map<UUID, KeptReason> reverse(List<ImportItem> items, String grounds) {
         Map<UUID, ImportItem> byActor = items.stream().collect(Collectors.toMap(ImportItem::record, it -> it));
-        List<ImportedParticipant> actors = actors(byActor.keySet());
-        if (actors.isEmpty()) {
+        List<ImportedParticipant> participants = actors(byActor.keySet());
+        if (participants.isEmpty()) {
             return Map.of();
         }
-        UUID initiative = actors.get(0).initiative();
+        UUID initiative = participants.get(0).initiative();
         if (!team.permission(initiative).isGranted()) {
-            return actors.stream().collect(Collectors.toMap(ImportedParticipant::id, it -> KeptReason.REFUSED));
+            return participants.stream().collect(Collectors.toMap(ImportedParticipant::id, it -> KeptReason.REFUSED));
         }
         Set<UUID> added = items.stream()
                 .filter(it -> it.replaced() == null)
                 .map(ImportItem::record)
                 .collect(Collectors.toSet());
-        Set<UUID> used = uses.used(actors, added);
+        Set<UUID> used = uses.used(participants, added);
         Map<UUID, Enrolment> known = enrolments.last(initiative);
         Map<UUID, KeptReason> kept = new HashMap<>();
         Map<UUID, @Nullable ChainLink> waiting = new HashMap<>();
-        for (ImportedParticipant actor : actors) {
-            Enrolment last = known.get(actor.organisation());
+        for (ImportedParticipant participant : participants) {
+            Enrolment last = known.get(participant.organisation());
             if (last != null && (last.decidedBy() != null || last.open())) {
-                kept.put(actor.id(), KeptReason.CHANGED);
-            } else if (used.contains(actor.id())) {
-                kept.put(actor.id(), KeptReason.USED);
+                kept.put(participant.id(), KeptReason.CHANGED);
+            } else if (used.contains(participant.id())) {
+                kept.put(participant.id(), KeptReason.USED);
             } else {
-                withdraw(actor, last, grounds);
-                if (added.contains(actor.id())) {
-                    jdbc.sql("DELETE FROM actor WHERE id = ?").param(actor.id()).update();
+                withdraw(participant, last, grounds);
+                if (added.contains(participant.id())) {
+                    jdbc.sql("DELETE FROM actor WHERE id = ?").param(participant.id()).update();
                 } else if (Boolean.parseBoolean(
-                        Objects.requireNonNull(byActor.get(actor.id())).replaced())) {
-                    waiting.put(actor.organisation(), actor.chainLink());
+                        Objects.requireNonNull(byActor.get(participant.id())).replaced())) {
+                    waiting.put(participant.organisation(), participant.chainLink());
                 } else {
                     jdbc.sql("UPDATE actor SET joined = false WHERE id = ?")
-                            .param(actor.id())
+                            .param(participant.id())
                             .update();
                 }
             }
@@ -102,7 +102,7 @@ class ListEnrolmentReversal implements ImportReversal {
         return kept;
     }
 
-    private void withdraw(ImportedParticipant actor, @Nullable Enrolment last, String grounds) {
+    private void withdraw(ImportedParticipant participant, @Nullable Enrolment last, String grounds) {
         if (last != null && last.living()) {
             drop.end(last, currentUser.person(), grounds);
         }
@@ -112,12 +112,12 @@ class ListEnrolmentReversal implements ImportReversal {
                         DELETE FROM enrolment
                         WHERE initiative = ? AND organisation = ? AND NOT proposed AND (decided_by IS NULL OR id = ?)
                         """)
-                .params(actor.initiative(), actor.organisation())
+                .params(participant.initiative(), participant.organisation())
                 .param(last == null ? null : last.id())
                 .update();
-        auditLog.record(AuditEntry.of(AuditStream.initiative(actor.initiative()), "actor.left-out")
-                .with("organisation", actor.organisation().toString())
-                .with("name", actor.name())
+        auditLog.record(AuditEntry.of(AuditStream.initiative(participant.initiative()), "actor.left-out")
+                .with("organisation", participant.organisation().toString())
+                .with("name", participant.name())
                 .with("grounds", grounds));
     }
 

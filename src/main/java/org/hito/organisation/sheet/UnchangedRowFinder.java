@@ -20,46 +20,46 @@ import org.springframework.stereotype.Component;
  * export may hold organisations that the form would reject, such as one without a kind, or one that was merged into another.
  */
 @Component
-class KnownLines {
+class UnchangedRowFinder {
 
     private final OrganisationBatches register;
-    private final OrganisationSheetLabels words;
+    private final OrganisationSheetLabels sheetLabels;
 
-    KnownLines(OrganisationBatches register, OrganisationSheetLabels words) {
+    UnchangedRowFinder(OrganisationBatches register, OrganisationSheetLabels sheetLabels) {
         this.register = register;
-        this.words = words;
+        this.sheetLabels = sheetLabels;
     }
 
     /** The organisation of each such row, by its number. */
-    Map<Integer, UUID> of(List<Sheet.Line> lines, Columns columns) {
+    Map<Integer, UUID> of(List<Sheet.Line> lines, OrganisationSheetColumns organisationSheetColumns) {
         Map<String, List<Sheet.Line>> byName =
-                lines.stream().collect(Collectors.groupingBy(it -> NameNormaliser.of(columns.of(it, Column.NAME))));
+                lines.stream().collect(Collectors.groupingBy(it -> NameNormaliser.of(organisationSheetColumns.of(it, Column.NAME))));
         Map<Integer, UUID> found = new HashMap<>();
         for (Organisation known : register.namedIncludingMerged(byName.keySet())) {
             byName.getOrDefault(NameNormaliser.of(known.name()), List.of()).stream()
                     .filter(line -> Stream.of(Column.values())
-                            .filter(columns::has)
-                            .allMatch(it -> agrees(line, columns, it, known)))
+                            .filter(organisationSheetColumns::has)
+                            .allMatch(it -> agrees(line, organisationSheetColumns, it, known)))
                     .forEach(line -> found.putIfAbsent(line.number(), known.id()));
         }
         return found;
     }
 
     /** An empty cell agrees with anything, except that a namesake without the registered tax id may be another organisation. */
-    private boolean agrees(Sheet.Line line, Columns columns, Column column, Organisation known) {
-        String cell = column == Column.TAX_ID ? columns.taxIds().of(line) : columns.of(line, column);
+    private boolean agrees(Sheet.Line line, OrganisationSheetColumns organisationSheetColumns, Column column, Organisation known) {
+        String cell = column == Column.TAX_ID ? organisationSheetColumns.taxIds().of(line) : organisationSheetColumns.of(line, column);
         if (cell.isEmpty()) {
             return column != Column.TAX_ID || known.taxId() == null;
         }
         return switch (column) {
             case NAME, CHECK_DIGIT -> true;
             case TAX_ID -> sameTaxId(cell, known.taxId());
-            case KIND -> known.kind() != null && known.kind().name().equals(words.kind(cell));
-            case SIZE -> known.size() != null && known.size().name().equals(words.size(cell));
-            case CHAIN_LINKS -> sameLinks(words.links(cell), columns.mapped().heading(column.name()), known);
-            case ANCHOR -> Objects.equals(known.anchor(), columns.answer(line, column));
+            case KIND -> known.kind() != null && known.kind().name().equals(sheetLabels.kind(cell));
+            case SIZE -> known.size() != null && known.size().name().equals(sheetLabels.size(cell));
+            case CHAIN_LINKS -> sameLinks(sheetLabels.links(cell), organisationSheetColumns.mapped().heading(column.name()), known);
+            case ANCHOR -> Objects.equals(known.anchor(), organisationSheetColumns.answer(line, column));
             case CONSTITUTED ->
-                known.constituted() != null && known.constituted().equals(columns.answer(line, column));
+                known.constituted() != null && known.constituted().equals(organisationSheetColumns.answer(line, column));
             case MUNICIPALITY ->
                 known.municipality() != null && letters(known.municipality()).equals(letters(cell));
         };
@@ -74,7 +74,7 @@ class KnownLines {
     private boolean sameLinks(List<String> links, String heading, Organisation known) {
         List<String> registered = known.chainLinks().stream().map(Enum::name).toList();
         return registered.containsAll(links)
-                && (links.containsAll(registered) || words.is(heading, OrganisationSheetLabels.Hint.ONE_LINK));
+                && (links.containsAll(registered) || sheetLabels.is(heading, OrganisationSheetLabels.Hint.ONE_LINK));
     }
 
     private static String letters(String text) {

@@ -10,7 +10,7 @@ import org.springframework.transaction.annotation.Transactional;
 
 /** Records which initiative is the primary one of a firm that participates in two (Q38). */
 @Component
-public class DeclareIdentity {
+public class DeclarePrimaryInitiative {
 
     private final EnrolmentTable table;
     private final EnrolmentAuditWriter auditLog;
@@ -18,7 +18,7 @@ public class DeclareIdentity {
     private final CurrentUser currentUser;
     private final Clock clock;
 
-    DeclareIdentity(
+    DeclarePrimaryInitiative(
             EnrolmentTable table,
             EnrolmentAuditWriter auditLog,
             Initiatives initiatives,

@@ -25,7 +25,7 @@ import org.springframework.transaction.annotation.Transactional;
 
 /** Adds the organisations of an imported list to an initiative. {@link Admission} applies the usual rules to its firms. */
 @Component
-public class ListEnrolment {
+public class BulkEnrolment {
 
     /** The most organisations that one list can add. */
     public static final int MAX_ORGANISATIONS = 1_000;
@@ -50,7 +50,7 @@ public class ListEnrolment {
     private final People people;
     private final JdbcClient jdbc;
 
-    ListEnrolment(
+    BulkEnrolment(
             AdmissionPreview preview,
             EnrolmentTable enrolments,
             ParticipantRegister register,
@@ -92,12 +92,12 @@ public class ListEnrolment {
     public Map<UUID, Verdict> verdicts(UUID initiative, List<Organisation> organisations) {
         List<Optional<AdmissionPreview.Outcome>> outcomes = preview.of(initiative, organisations, index -> null);
         Map<UUID, Enrolment> known = enrolments.last(initiative);
-        Map<UUID, ParticipantEntry> actors = actors(initiative);
+        Map<UUID, ParticipantEntry> participants = actors(initiative);
         Map<UUID, Verdict> verdicts = new HashMap<>();
         for (int i = 0; i < organisations.size(); i++) {
             Organisation it = organisations.get(i);
-            ParticipantEntry actor = actors.get(it.id());
-            boolean joined = actor != null && actor.joined();
+            ParticipantEntry participant = participants.get(it.id());
+            boolean joined = participant != null && participant.joined();
             verdicts.put(
                     it.id(),
                     outcomes.get(i)
@@ -117,7 +117,7 @@ public class ListEnrolment {
      * The caller has checked the permission. No mail is sent.
      *
      * @param organisations registered ones, each once
-     * @return the items by which {@link ListEnrolmentReversal} undoes it
+     * @return the items by which {@link BulkEnrolmentReversal} undoes it
      */
     @Transactional(propagation = Propagation.MANDATORY)
     public List<ImportItem> add(UUID initiative, List<Organisation> organisations) {
@@ -131,8 +131,8 @@ public class ListEnrolment {
         return organisations.stream()
                 .map(it -> {
                     ParticipantEntry earlier = before.get(it.id());
-                    UUID actor = Objects.requireNonNull(after.get(it.id())).id();
-                    return new ImportItem(ITEM_TYPE, actor, earlier == null ? null : String.valueOf(earlier.joined()));
+                    UUID participant = Objects.requireNonNull(after.get(it.id())).id();
+                    return new ImportItem(ITEM_TYPE, participant, earlier == null ? null : String.valueOf(earlier.joined()));
                 })
                 .toList();
     }

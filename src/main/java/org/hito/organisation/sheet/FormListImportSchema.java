@@ -17,25 +17,25 @@ import org.jspecify.annotations.Nullable;
  * Maps spreadsheet columns to the fields of a repeating list in a form. Without headings, the columns are in the order of
  * the list's fields.
  */
-final class GridSchema implements ImportSchema {
+final class FormListImportSchema implements ImportSchema {
 
     static final String CHAIN_LINK = "chainLink";
 
-    private final OrganisationSheetLabels words;
+    private final OrganisationSheetLabels sheetLabels;
     private final ImportTarget target;
 
-    GridSchema(FormField list, OrganisationSheetLabels words) {
-        this.words = words;
+    FormListImportSchema(FormField list, OrganisationSheetLabels sheetLabels) {
+        this.sheetLabels = sheetLabels;
         List<FormField> fields = FormField.flatten(list.children());
         List<String> keys = fields.stream().map(FormField::key).toList();
-        Vocabulary<String> headings = words.columns()
+        Vocabulary<String> headings = sheetLabels.columns()
                 .map(it -> it == Column.CHAIN_LINKS ? CHAIN_LINK : it.field())
                 .map(it -> keys.contains(it) ? it : null);
         fields.forEach(it -> headings.add(it.key(), List.of(it.label())));
         target = new ImportTarget(
                 list.key(),
                 Message.text(list.label()),
-                fields.stream().map(GridSchema::field).toList(),
+                fields.stream().map(FormListImportSchema::field).toList(),
                 headings);
     }
 
@@ -52,10 +52,10 @@ final class GridSchema implements ImportSchema {
     /** "Empresa" alone in a later column is a kind of organisation, not a heading. */
     @Override
     public int knownHeadings(List<String> row) {
-        int known = Math.max(target.headings().count(row), words.columns().count(row));
+        int known = Math.max(target.headings().count(row), sheetLabels.columns().count(row));
         boolean kindOnly = known == 1
                 && target.headings().find(row.get(0)) == null
-                && row.stream().anyMatch(words::isKind);
+                && row.stream().anyMatch(sheetLabels::isKind);
         return kindOnly ? 0 : known;
     }
 
@@ -72,6 +72,6 @@ final class GridSchema implements ImportSchema {
                 ? target.fields().stream()
                         .<@Nullable String>map(ImportField::key)
                         .toList()
-                : words.recognise(target, sheet);
+                : sheetLabels.recognise(target, sheet);
     }
 }

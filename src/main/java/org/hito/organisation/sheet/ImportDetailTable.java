@@ -3,7 +3,7 @@ package org.hito.organisation.sheet;
 import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
-import org.hito.organisation.activity.Codes;
+import org.hito.organisation.activity.EconomicActivityCodes;
 import org.hito.organisation.contact.ContactPerson;
 import org.hito.platform.Rows;
 import org.jspecify.annotations.Nullable;
@@ -16,10 +16,10 @@ import tools.jackson.databind.json.JsonMapper;
  * person.
  */
 @Component
-class DetailTable {
+class ImportDetailTable {
 
     /** @param organisation a registered one, or the id that a new one will get */
-    record Row(int line, UUID organisation, @Nullable Codes codes) {}
+    record Row(int line, UUID organisation, @Nullable EconomicActivityCodes codes) {}
 
     record Person(int line, UUID organisation, ContactPerson person) {}
 
@@ -28,7 +28,7 @@ class DetailTable {
     private final JdbcClient jdbc;
     private final JsonMapper json;
 
-    DetailTable(JdbcClient jdbc, JsonMapper json) {
+    ImportDetailTable(JdbcClient jdbc, JsonMapper json) {
         this.jdbc = jdbc;
         this.json = json;
     }

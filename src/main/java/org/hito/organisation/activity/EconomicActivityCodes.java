@@ -13,10 +13,10 @@ import org.hito.organisation.activity.OrganisationActivity.CiiuRevision;
  * @param others separated by commas
  */
 @Schema(name = "Codes")
-public record Codes(CiiuRevision revision, String main, String others) {
+public record EconomicActivityCodes(CiiuRevision revision, String main, String others) {
 
-    static Codes of(OrganisationActivity activity) {
-        return new Codes(activity.revision(), activity.mainCode(), activity.otherCodes());
+    static EconomicActivityCodes of(OrganisationActivity activity) {
+        return new EconomicActivityCodes(activity.revision(), activity.mainCode(), activity.otherCodes());
     }
 
     /** The main code first. */
@@ -25,7 +25,7 @@ public record Codes(CiiuRevision revision, String main, String others) {
     }
 
     /** These codes in place of the stored ones. An empty cell changes nothing, unless the revision differs. */
-    Codes over(Codes stored) {
+    EconomicActivityCodes over(EconomicActivityCodes stored) {
         if (revision != stored.revision) {
             return this;
         }
@@ -33,7 +33,7 @@ public record Codes(CiiuRevision revision, String main, String others) {
         List<String> rest = ActivityCodes.split(others.isEmpty() ? stored.others : others).stream()
                 .filter(it -> !it.equals(first))
                 .toList();
-        return new Codes(revision, first, String.join(", ", rest));
+        return new EconomicActivityCodes(revision, first, String.join(", ", rest));
     }
 
     OrganisationActivity of(UUID organisation, String name) {
