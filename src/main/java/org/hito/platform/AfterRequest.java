@@ -35,10 +35,10 @@ public final class AfterRequest {
      * Remembers a rejection that a page shows next to the user's input, so that it is logged. Rejections shown on an error
      * page are logged without this call.
      */
-    public static void rememberRejection(ProblemException refusal) {
+    public static void rememberRejection(ProblemException rejection) {
         RequestAttributes request = RequestContextHolder.getRequestAttributes();
-        if (request != null && refusal.countsAsRejection()) {
-            request.setAttribute(TOLD, refusal, RequestAttributes.SCOPE_REQUEST);
+        if (request != null && rejection.countsAsRejection()) {
+            request.setAttribute(TOLD, rejection, RequestAttributes.SCOPE_REQUEST);
         }
     }
 

@@ -22,11 +22,11 @@ public class MovableClock extends Clock {
     private static final Clock SYSTEM = Clock.tick(Clock.systemUTC(), Duration.ofNanos(1_000));
 
     private final List<Consumer<@Nullable Instant>> followers = new CopyOnWriteArrayList<>();
-    private volatile @Nullable Instant standing;
+    private volatile @Nullable Instant frozenAt;
 
     /** Fixes the clock at this instant until it is moved again or released. */
     public void moveTo(Instant moment) {
-        standing = moment;
+        frozenAt = moment;
         followers.forEach(follower -> follower.accept(moment));
     }
 
@@ -36,7 +36,7 @@ public class MovableClock extends Clock {
 
     /** Returns to the system time. */
     public void release() {
-        standing = null;
+        frozenAt = null;
         followers.forEach(follower -> follower.accept(null));
     }
 
@@ -47,7 +47,7 @@ public class MovableClock extends Clock {
 
     /** The instant at which the clock is fixed, or null if it is running. */
     public @Nullable Instant standing() {
-        return standing;
+        return frozenAt;
     }
 
     @Override
@@ -58,7 +58,7 @@ public class MovableClock extends Clock {
 
     /** The current instant, ignoring the thread's as-of date. */
     public Instant present() {
-        Instant moment = standing;
+        Instant moment = frozenAt;
         return moment == null ? SYSTEM.instant() : moment;
     }
 

@@ -10,13 +10,13 @@ public final class PageLimit {
 
     private PageLimit() {}
 
-    public static int of(@Nullable Integer asked) {
-        if (asked == null) {
+    public static int of(@Nullable Integer requested) {
+        if (requested == null) {
             return DEFAULT;
         }
-        if (asked < 1 || asked > MAX) {
+        if (requested < 1 || requested > MAX) {
             throw new BadInput("problem.bad-limit", MAX);
         }
-        return asked;
+        return requested;
     }
 }

@@ -42,8 +42,8 @@ public record PageOf<T>(List<T> items, @Nullable String next) {
     }
 
     /** Maps all items at once, for conversions that are better done in bulk. */
-    public <R> PageOf<R> with(Function<List<T>, List<R>> said) {
-        return new PageOf<>(said.apply(items), next);
+    public <R> PageOf<R> with(Function<List<T>, List<R>> mapper) {
+        return new PageOf<>(mapper.apply(items), next);
     }
 
     public <R> PageOf<R> map(Function<? super T, ? extends R> mapping) {

@@ -78,9 +78,9 @@ public class PdfPrinter {
         if (known != null) {
             return known;
         }
-        byte[] paper = print(sheet, page, begun);
-        printed.put(all, paper);
-        return paper;
+        byte[] pdf = print(sheet, page, begun);
+        printed.put(all, pdf);
+        return pdf;
     }
 
     private static byte[] print(PdfSheet sheet, String page, IntConsumer begun) {
@@ -167,8 +167,8 @@ public class PdfPrinter {
         }
 
         @Override
-        public void setText(String words) {
-            text = words;
+        public void setText(String newText) {
+            text = newText;
             at = 0;
         }
     }

@@ -18,14 +18,14 @@ public final class StoredEnum {
 
     private StoredEnum() {}
 
-    public static <E extends Enum<E>> E of(Class<E> words, String word) {
-        E[] known = words.getEnumConstants();
-        return find(words, word).orElseGet(() -> fallback(word, known[known.length - 1]));
+    public static <E extends Enum<E>> E of(Class<E> enumType, String word) {
+        E[] known = enumType.getEnumConstants();
+        return find(enumType, word).orElseGet(() -> fallback(word, known[known.length - 1]));
     }
 
     /** Returns empty for an unknown value, for callers that have a better fallback than the last constant. */
-    public static <E extends Enum<E>> Optional<E> find(Class<E> words, @Nullable String word) {
-        return Arrays.stream(words.getEnumConstants())
+    public static <E extends Enum<E>> Optional<E> find(Class<E> enumType, @Nullable String word) {
+        return Arrays.stream(enumType.getEnumConstants())
                 .filter(it -> it.name().equals(word))
                 .findFirst();
     }

@@ -15,7 +15,7 @@ import org.hito.platform.backup.BackupFailed;
 import org.hito.platform.backup.BackupFile;
 import org.hito.platform.backup.BackupManifest;
 import org.hito.platform.backup.LoadBackup;
-import org.hito.platform.backup.OwnedDatabase;
+import org.hito.platform.backup.DatabaseOwnerCredentials;
 import org.hito.platform.backup.TakeBackup;
 import org.hito.testing.TestPostgres;
 import org.junit.jupiter.api.AfterEach;
@@ -61,7 +61,7 @@ class RestoredAuditLogIT {
         long last = auditLog.checkpoint().number();
         long then = auditLog.heads().get(stream.name()).seq();
 
-        OwnedDatabase empty = empty();
+        DatabaseOwnerCredentials empty = empty();
         try (BackupFile backup = BackupFile.open(file)) {
             new LoadBackup(empty).from(backup);
             backup.unpackCheckpoints(other);
@@ -111,7 +111,7 @@ class RestoredAuditLogIT {
         new TakeBackup(auditLog.owned(), data).to(file);
         auditLog.record(stream, "later", "later");
         auditLog.copy(second);
-        OwnedDatabase empty = empty();
+        DatabaseOwnerCredentials empty = empty();
         try (BackupFile backup = BackupFile.open(file)) {
             new LoadBackup(empty).from(backup);
             backup.unpackCheckpoints(other);
@@ -128,17 +128,17 @@ class RestoredAuditLogIT {
         assertThat(join(second, empty)).isEmpty();
     }
 
-    private static java.util.Optional<JoinInstance.Joined> join(Path folder, OwnedDatabase database) {
+    private static java.util.Optional<JoinInstance.Joined> join(Path folder, DatabaseOwnerCredentials database) {
         return new JoinInstance(folder, source(database)).join("root");
     }
 
-    private static boolean isHeld(OwnedDatabase database) {
+    private static boolean isHeld(DatabaseOwnerCredentials database) {
         MessageHold hold = new MessageHold(JdbcClient.create(source(database)), entry -> {});
         hold.afterSingletonsInstantiated();
         return hold.isActive();
     }
 
-    private static DriverManagerDataSource source(OwnedDatabase database) {
+    private static DriverManagerDataSource source(DatabaseOwnerCredentials database) {
         return new DriverManagerDataSource(database.url(), database.owner(), database.password());
     }
 
@@ -202,9 +202,9 @@ class RestoredAuditLogIT {
         }
     }
 
-    private static OwnedDatabase empty() throws SQLException {
+    private static DatabaseOwnerCredentials empty() throws SQLException {
         TestPostgres.Database database = TestPostgres.empty();
-        return new OwnedDatabase(database.url(), database.owner(), database.ownerPassword(), database.application());
+        return new DatabaseOwnerCredentials(database.url(), database.owner(), database.ownerPassword(), database.application());
     }
 
     private static tools.jackson.databind.json.JsonMapper json() {

@@ -11,7 +11,7 @@ import org.hito.audit.commit.Commit;
 import org.hito.platform.ActingUser;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.MovableClock;
-import org.hito.platform.backup.OwnedDatabase;
+import org.hito.platform.backup.DatabaseOwnerCredentials;
 import org.hito.testing.TestPostgres;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
@@ -27,7 +27,7 @@ final class TamperableAuditLog implements AutoCloseable {
     private final HikariDataSource application;
     private final HikariDataSource ownership;
     private final JdbcTemplate owner;
-    private final OwnedDatabase owned;
+    private final DatabaseOwnerCredentials owned;
     private ChainedAuditLog auditLog;
     private StreamHeadLog heads;
     private Checkpoints checkpoints;
@@ -35,7 +35,7 @@ final class TamperableAuditLog implements AutoCloseable {
     TamperableAuditLog(Path data) {
         TestPostgres.Database database = TestPostgres.fresh();
         this.data = data;
-        owned = new OwnedDatabase(database.url(), database.owner(), database.ownerPassword(), database.application());
+        owned = new DatabaseOwnerCredentials(database.url(), database.owner(), database.ownerPassword(), database.application());
         application = pool(database.url(), database.application(), database.applicationPassword());
         ownership = pool(database.url(), database.owner(), database.ownerPassword());
         owner = new JdbcTemplate(ownership);
@@ -58,7 +58,7 @@ final class TamperableAuditLog implements AutoCloseable {
         ownership.close();
     }
 
-    OwnedDatabase owned() {
+    DatabaseOwnerCredentials owned() {
         return owned;
     }
 

@@ -18,7 +18,7 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.RecordCheck;
 import org.hito.finance.MoneyScene;
 import org.hito.platform.PageLimit;
-import org.hito.platform.backup.OwnedDatabase;
+import org.hito.platform.backup.DatabaseOwnerCredentials;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
 import org.hito.testing.TestPostgres;
@@ -63,7 +63,7 @@ class ListBench {
     RecordCheck check;
 
     @Autowired
-    OwnedDatabase database;
+    DatabaseOwnerCredentials database;
 
     @Test
     void letters() throws Exception {

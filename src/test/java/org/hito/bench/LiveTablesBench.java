@@ -17,7 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import org.hito.platform.backup.OwnedDatabase;
+import org.hito.platform.backup.DatabaseOwnerCredentials;
 import org.hito.testing.As;
 import org.hito.testing.DemoTest;
 import org.junit.jupiter.api.Test;
@@ -45,7 +45,7 @@ class LiveTablesBench {
     JdbcTemplate jdbc;
 
     @Test
-    void largeTablesStreamInConstantMemory(@Autowired OwnedDatabase database) throws Exception {
+    void largeTablesStreamInConstantMemory(@Autowired DatabaseOwnerCredentials database) throws Exception {
         jdbc.update(
                 """
                 INSERT INTO results_measurement (id, indicator, series, value, on_day, source, recorded_by, recorded_at)

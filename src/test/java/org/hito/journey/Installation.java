@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.hito.HitoCommandLine;
-import org.hito.platform.backup.OwnedDatabase;
+import org.hito.platform.backup.DatabaseOwnerCredentials;
 import org.hito.platform.backup.TakeBackup;
 import org.hito.testing.TestPostgres;
 import org.hito.testing.TestPostgres.Database;
@@ -54,7 +54,7 @@ record Installation(Database database, Path data) {
 
     TakeBackup backup() {
         return new TakeBackup(
-                new OwnedDatabase(database.url(), database.owner(), database.ownerPassword(), database.application()),
+                new DatabaseOwnerCredentials(database.url(), database.owner(), database.ownerPassword(), database.application()),
                 data);
     }
 

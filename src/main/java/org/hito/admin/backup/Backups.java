@@ -15,7 +15,7 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.backup.BackupFolder;
 import org.hito.platform.backup.BackupFolder.StoredBackup;
-import org.hito.platform.backup.OwnedDatabase;
+import org.hito.platform.backup.DatabaseOwnerCredentials;
 import org.hito.platform.backup.TakeBackup;
 import org.hito.platform.database.ConfiguredDatabase;
 import org.hito.platform.scheduling.OnTheHour;
@@ -38,7 +38,7 @@ public class Backups {
     private final boolean selfContained;
     private final ConfigurableEnvironment settings;
     private final BackupFolder place;
-    private final OwnedDatabase database;
+    private final DatabaseOwnerCredentials database;
     private final Checkpoints checkpoints;
     private final People people;
     private final CommunityCalendar calendar;
@@ -51,7 +51,7 @@ public class Backups {
             @Value("${hito.backup.self-contained:false}") boolean selfContained,
             ConfigurableEnvironment settings,
             BackupFolder place,
-            OwnedDatabase database,
+            DatabaseOwnerCredentials database,
             Checkpoints checkpoints,
             People people,
             CommunityCalendar calendar,

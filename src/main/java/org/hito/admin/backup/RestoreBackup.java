@@ -10,7 +10,7 @@ import org.hito.audit.RestoredAuditLog.Lost;
 import org.hito.platform.backup.BackupFile;
 import org.hito.platform.backup.BackupManifest;
 import org.hito.platform.backup.LoadBackup;
-import org.hito.platform.backup.OwnedDatabase;
+import org.hito.platform.backup.DatabaseOwnerCredentials;
 import org.hito.platform.database.ConfiguredDatabase;
 import org.hito.platform.database.ReplaceDatabase;
 import org.hito.platform.startup.DemoByDefault;
@@ -62,7 +62,7 @@ final class RestoreBackup {
     }
 
     private Outcome verifyAndRecord(
-            BackupManifest contents, RestoredDataProblems restoredDataProblems, OwnedDatabase database, Path folder) {
+            BackupManifest contents, RestoredDataProblems restoredDataProblems, DatabaseOwnerCredentials database, Path folder) {
         try (HikariDataSource source = source(database)) {
             RestoredAuditLog auditLog = new RestoredAuditLog(folder, source, ConfiguredDatabase.data(settings));
             restoredDataProblems.auditLog(auditLog.broken());
@@ -91,7 +91,7 @@ final class RestoreBackup {
                         .formatted(lost.entries(), lost.streams());
     }
 
-    static HikariDataSource source(OwnedDatabase database) {
+    static HikariDataSource source(DatabaseOwnerCredentials database) {
         HikariDataSource source = new HikariDataSource();
         source.setJdbcUrl(database.url());
         source.setUsername(database.owner());

@@ -81,7 +81,7 @@ public final class BackupFile implements AutoCloseable {
         } catch (JacksonException e) {
             throw new BackupFailed("%s is no backup of Hito: its %s says nothing.".formatted(file, CONTENTS), e);
         }
-        Set<String> unknown = Schema.unknown(contents.migrations());
+        Set<String> unknown = SchemaMigrator.unknown(contents.migrations());
         if (contents.format() > BackupManifest.SHARED_EVIDENCE || !unknown.isEmpty()) {
             throw new BackupFailed(
                     "The backup %s was written by Hito %s, and this is the older %s: restore it with Hito %s or newer."

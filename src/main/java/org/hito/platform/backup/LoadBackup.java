@@ -30,9 +30,9 @@ public final class LoadBackup {
               AND connamespace IN (current_schema()::regnamespace, to_regnamespace('hito_was'))
             """;
 
-    private final OwnedDatabase database;
+    private final DatabaseOwnerCredentials database;
 
-    public LoadBackup(OwnedDatabase database) {
+    public LoadBackup(DatabaseOwnerCredentials database) {
         this.database = database;
     }
 
@@ -57,7 +57,7 @@ public final class LoadBackup {
 
     private List<String> upgraded(BackupFile file, boolean withEvidence) {
         List<String> problems = fill(file, withEvidence);
-        new Schema(database).upgrade();
+        new SchemaMigrator(database).upgrade();
         return problems;
     }
 
@@ -65,10 +65,10 @@ public final class LoadBackup {
         mustHaveEvidence(file);
         mustBeEmpty();
         Set<String> problems = new LinkedHashSet<>();
-        Schema schema = new Schema(database);
+        SchemaMigrator schemaMigrator = new SchemaMigrator(database);
         boolean whole = false;
         try (Connection connection = database.connect()) {
-            schema.make(file.contents().migrations());
+            schemaMigrator.make(file.contents().migrations());
             connection.setAutoCommit(false);
             load(connection, file, new LoadEvidenceRows(file, withEvidence, problems::add));
             connection.commit();
@@ -82,7 +82,7 @@ public final class LoadBackup {
             throw new BackupFailed("The backup could not be restored: %s".formatted(e.getMessage()), e);
         } finally {
             if (!whole) {
-                schema.clear();
+                schemaMigrator.clear();
             }
         }
     }

@@ -59,12 +59,12 @@ public final class TakeBackup {
 
     private static final Logger LOG = LoggerFactory.getLogger(TakeBackup.class);
 
-    private final OwnedDatabase database;
+    private final DatabaseOwnerCredentials database;
     private final Path checkpoints;
     private final Path erasures;
 
     /** @param data the folder that contains the checkpoints */
-    public TakeBackup(OwnedDatabase database, Path data) {
+    public TakeBackup(DatabaseOwnerCredentials database, Path data) {
         this.database = database;
         this.checkpoints = data.toAbsolutePath().normalize().resolve("checkpoints");
         this.erasures = checkpoints.resolveSibling(BackupFile.ERASURES);
@@ -120,10 +120,10 @@ public final class TakeBackup {
     }
 
     private static String reason(Exception failure) {
-        String said = String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
-        return failure instanceof IOException && !said.contains(" ")
-                ? failure.getClass().getSimpleName() + " " + said
-                : said;
+        String message = String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
+        return failure instanceof IOException && !message.contains(" ")
+                ? failure.getClass().getSimpleName() + " " + message
+                : message;
     }
 
     private static void requireDiskSpace(Connection connection, Path folder, @Nullable EvidenceStore store)

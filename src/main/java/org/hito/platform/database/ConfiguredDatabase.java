@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.hito.platform.backup.OwnedDatabase;
+import org.hito.platform.backup.DatabaseOwnerCredentials;
 import org.hito.platform.startup.DemoByDefault;
 import org.hito.platform.startup.StartupRefused;
 import org.jspecify.annotations.Nullable;
@@ -15,10 +15,10 @@ public final class ConfiguredDatabase implements AutoCloseable {
 
     private static final int PORT_LINE = 3;
 
-    private final OwnedDatabase database;
+    private final DatabaseOwnerCredentials database;
     private final @Nullable EmbeddedDatabase started;
 
-    private ConfiguredDatabase(OwnedDatabase database, @Nullable EmbeddedDatabase started) {
+    private ConfiguredDatabase(DatabaseOwnerCredentials database, @Nullable EmbeddedDatabase started) {
         this.database = database;
         this.started = started;
     }
@@ -48,11 +48,11 @@ public final class ConfiguredDatabase implements AutoCloseable {
                 .normalize();
     }
 
-    static OwnedDatabase named(Environment settings) {
+    static DatabaseOwnerCredentials named(Environment settings) {
         String url = settings.getProperty("spring.datasource.url", "");
         String user = settings.getProperty("spring.datasource.username", "");
         boolean owned = settings.containsProperty("spring.flyway.user");
-        return new OwnedDatabase(
+        return new DatabaseOwnerCredentials(
                 settings.getProperty("spring.flyway.url", url),
                 settings.getProperty("spring.flyway.user", user),
                 settings.getProperty(owned ? "spring.flyway.password" : "spring.datasource.password", ""),
@@ -60,7 +60,7 @@ public final class ConfiguredDatabase implements AutoCloseable {
     }
 
     /** Finds the server that a running instance has started, from its PID file. */
-    private static OwnedDatabase running(Path data) {
+    private static DatabaseOwnerCredentials running(Path data) {
         try {
             List<String> server = Files.readAllLines(data.resolve("postgres/data/postmaster.pid"));
             int port = Integer.parseInt(server.get(PORT_LINE).strip());
@@ -73,7 +73,7 @@ public final class ConfiguredDatabase implements AutoCloseable {
         }
     }
 
-    public OwnedDatabase owned() {
+    public DatabaseOwnerCredentials owned() {
         return database;
     }
 

@@ -1,7 +1,7 @@
 package org.hito.platform.database;
 
 import java.util.Map;
-import org.hito.platform.backup.OwnedDatabase;
+import org.hito.platform.backup.DatabaseOwnerCredentials;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,7 +47,7 @@ class DatabaseBeans {
     }
 
     @Bean
-    OwnedDatabase ownedDatabase(
+    DatabaseOwnerCredentials ownedDatabase(
             JdbcConnectionDetails application,
             ObjectProvider<FlywayConnectionDetails> migrations,
             DatabaseRoles roles) {
@@ -55,7 +55,7 @@ class DatabaseBeans {
         String url = named(owner == null ? null : owner.getJdbcUrl(), application.getJdbcUrl());
         String password =
                 owner == null || owner.getUsername() == null ? application.getPassword() : owner.getPassword();
-        return new OwnedDatabase(url, roles.owner(), named(password, ""), roles.application());
+        return new DatabaseOwnerCredentials(url, roles.owner(), named(password, ""), roles.application());
     }
 
     private static String named(@Nullable String name, String otherwise) {

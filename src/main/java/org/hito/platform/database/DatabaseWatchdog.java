@@ -24,7 +24,7 @@ class DatabaseWatchdog {
 
     private final DiskSpace room;
     private final @Nullable EmbeddedDatabase database;
-    private boolean told;
+    private boolean reported;
 
     @Autowired
     DatabaseWatchdog(DiskSpace room, ObjectProvider<EmbeddedDatabase> database) {
@@ -48,12 +48,12 @@ class DatabaseWatchdog {
     void check() throws IOException {
         room.check();
         if (database == null || database.listens()) {
-            told = false;
+            reported = false;
             return;
         }
         boolean full = room.freeMegabytes() < TO_GO_ON_MEGABYTES;
-        if (!told) {
-            told = true;
+        if (!reported) {
+            reported = true;
             LOG.error(
                     full
                             ? "The disk is full and the database has stopped. Nothing that was confirmed is lost; Hito goes on by itself once there is room."

@@ -34,11 +34,11 @@ public class DiskSpace {
 
     /** The folder may not exist yet. */
     private static long free(File folder) {
-        File there = folder;
-        while (!there.exists() && there.getParentFile() != null) {
-            there = there.getParentFile();
+        File existing = folder;
+        while (!existing.exists() && existing.getParentFile() != null) {
+            existing = existing.getParentFile();
         }
-        return there.getUsableSpace();
+        return existing.getUsableSpace();
     }
 
     public long freeMegabytes() {

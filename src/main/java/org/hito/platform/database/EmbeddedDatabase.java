@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
-import org.hito.platform.backup.OwnedDatabase;
+import org.hito.platform.backup.DatabaseOwnerCredentials;
 import org.hito.platform.startup.StartupRefused;
 
 /**
@@ -70,30 +70,30 @@ final class EmbeddedDatabase implements AutoCloseable {
         Path place = folder.resolve("postgres");
         Files.createDirectories(place, DataFolder.ownerOnly("rwx------"));
         new StagedData(folder.resolve("")).resume();
-        Passwords passwords = passwords(place);
+        EmbeddedDatabasePasswords embeddedDatabasePasswords = passwords(place);
         PostgresPrograms programs = programs(place);
-        new PostgresUpgrade(folder.resolve(""), passwords, settings).upgradeTo(programs);
-        return new EmbeddedDatabase(folder, RunningServer.start(programs, place, settings, passwords));
+        new PostgresUpgrade(folder.resolve(""), embeddedDatabasePasswords, settings).upgradeTo(programs);
+        return new EmbeddedDatabase(folder, RunningServer.start(programs, place, settings, embeddedDatabasePasswords));
     }
 
     static PostgresPrograms programs(Path place) throws IOException {
         return new PostgresPrograms(PostgresBinaries.unpackInto(place.resolve("binaries")), place);
     }
 
-    static Passwords passwords(Path place) throws IOException {
+    static EmbeddedDatabasePasswords passwords(Path place) throws IOException {
         Path file = place.resolve("passwords.properties");
         if (Files.exists(place.resolve("data")) && !Files.exists(file)) {
             throw new StartupRefused(
                     "The passwords of the database are missing: bring back %s from a backup.".formatted(file));
         }
-        return Passwords.readOrCreate(file);
+        return EmbeddedDatabasePasswords.readOrCreate(file);
     }
 
     Connection connect(String user, String database) throws SQLException {
         return running.connect(user, database);
     }
 
-    OwnedDatabase owned() {
+    DatabaseOwnerCredentials owned() {
         return running.owned();
     }
 

@@ -29,14 +29,14 @@ final class PostgresUpgrade {
 
     private final Path root;
     private final Path place;
-    private final Passwords passwords;
+    private final EmbeddedDatabasePasswords embeddedDatabasePasswords;
     private final Map<String, String> settings;
 
     /** @param root the data folder */
-    PostgresUpgrade(Path root, Passwords passwords, Map<String, String> settings) {
+    PostgresUpgrade(Path root, EmbeddedDatabasePasswords embeddedDatabasePasswords, Map<String, String> settings) {
         this.root = root;
         this.place = root.resolve("postgres");
-        this.passwords = passwords;
+        this.embeddedDatabasePasswords = embeddedDatabasePasswords;
         this.settings = settings;
     }
 
@@ -62,8 +62,8 @@ final class PostgresUpgrade {
         try {
             Path copy = parts.resolve("all.zip");
             RunningServer.during(
-                    former, place, settings, passwords, it -> new TakeBackup(it, root).beforeUpgrade(copy));
-            RunningServer.during(programs, parts.resolve("postgres"), settings, passwords, it -> {
+                    former, place, settings, embeddedDatabasePasswords, it -> new TakeBackup(it, root).beforeUpgrade(copy));
+            RunningServer.during(programs, parts.resolve("postgres"), settings, embeddedDatabasePasswords, it -> {
                 try (BackupFile file = BackupFile.open(copy)) {
                     new LoadBackup(it).withoutUpgrade(file);
                 }
@@ -100,8 +100,8 @@ final class PostgresUpgrade {
             return Optional.empty();
         }
         try (BufferedReader lines = Files.newBufferedReader(beginning, StandardCharsets.ISO_8859_1)) {
-            Matcher said = MAJOR.matcher(String.valueOf(lines.readLine()));
-            return said.find() ? Optional.of(said.group(1)) : Optional.empty();
+            Matcher matcher = MAJOR.matcher(String.valueOf(lines.readLine()));
+            return matcher.find() ? Optional.of(matcher.group(1)) : Optional.empty();
         }
     }
 }

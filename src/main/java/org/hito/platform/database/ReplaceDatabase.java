@@ -7,7 +7,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import org.hito.platform.backup.OwnedDatabase;
+import org.hito.platform.backup.DatabaseOwnerCredentials;
 import org.hito.platform.startup.DemoByDefault;
 import org.hito.platform.startup.StartupRefused;
 import org.springframework.core.env.Environment;
@@ -32,7 +32,7 @@ public final class ReplaceDatabase {
 
     public interface Loader {
         /** @param folder the folder for files stored outside the database: {@code checkpoints} */
-        void fill(OwnedDatabase empty, Path folder) throws IOException, SQLException;
+        void fill(DatabaseOwnerCredentials empty, Path folder) throws IOException, SQLException;
     }
 
     /** @return the location of the old data, if there were any */

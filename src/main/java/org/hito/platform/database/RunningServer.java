@@ -10,23 +10,23 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Map;
 import java.util.TreeMap;
-import org.hito.platform.backup.OwnedDatabase;
+import org.hito.platform.backup.DatabaseOwnerCredentials;
 import org.hito.platform.startup.StartupRefused;
 
 /** A running PostgreSQL server with Hito's database and its two roles. */
-record RunningServer(PostgresServer server, Passwords passwords, int port) {
+record RunningServer(PostgresServer server, EmbeddedDatabasePasswords passwords, int port) {
 
     static final String DATABASE = "hito";
     static final String OWNER = "hito_owner";
     static final String APPLICATION = "hito_app";
 
     interface Work {
-        void on(OwnedDatabase database) throws IOException, SQLException;
+        void on(DatabaseOwnerCredentials database) throws IOException, SQLException;
     }
 
     /** @param folder the folder of the server's data, which are initialised if missing */
     static RunningServer start(
-            PostgresPrograms programs, Path folder, Map<String, String> settings, Passwords passwords)
+            PostgresPrograms programs, Path folder, Map<String, String> settings, EmbeddedDatabasePasswords passwords)
             throws IOException, SQLException {
         PostgresServer server = new PostgresServer(programs, folder, settings);
         server.initialise(passwords.superuser());
@@ -42,7 +42,7 @@ record RunningServer(PostgresServer server, Passwords passwords, int port) {
 
     /** Runs a server for the duration of the work. */
     static void during(
-            PostgresPrograms programs, Path folder, Map<String, String> settings, Passwords passwords, Work work)
+            PostgresPrograms programs, Path folder, Map<String, String> settings, EmbeddedDatabasePasswords passwords, Work work)
             throws IOException, SQLException {
         Files.createDirectories(folder, DataFolder.ownerOnly("rwx------"));
         RunningServer running = start(programs, folder, settings, passwords);
@@ -96,12 +96,12 @@ record RunningServer(PostgresServer server, Passwords passwords, int port) {
         return DriverManager.getConnection(url(database), user, password(user));
     }
 
-    OwnedDatabase owned() {
+    DatabaseOwnerCredentials owned() {
         return owned(url(DATABASE), passwords);
     }
 
-    static OwnedDatabase owned(String url, Passwords passwords) {
-        return new OwnedDatabase(url, OWNER, passwords.owner(), APPLICATION);
+    static DatabaseOwnerCredentials owned(String url, EmbeddedDatabasePasswords passwords) {
+        return new DatabaseOwnerCredentials(url, OWNER, passwords.owner(), APPLICATION);
     }
 
     String url(String database) {

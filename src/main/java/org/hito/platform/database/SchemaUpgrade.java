@@ -12,7 +12,7 @@ import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.MigrationInfo;
 import org.flywaydb.core.api.MigrationInfoService;
 import org.hito.platform.backup.BackupFolder;
-import org.hito.platform.backup.OwnedDatabase;
+import org.hito.platform.backup.DatabaseOwnerCredentials;
 import org.hito.platform.backup.TakeBackup;
 import org.hito.platform.startup.ProgramVersion;
 import org.hito.platform.startup.StartupRefused;
@@ -30,13 +30,13 @@ class SchemaUpgrade {
 
     private static final Logger LOG = LoggerFactory.getLogger(SchemaUpgrade.class);
 
-    private final OwnedDatabase database;
+    private final DatabaseOwnerCredentials database;
     private final Path data;
     private final BackupFolder backups;
     private final boolean backupFirst;
 
     SchemaUpgrade(
-            OwnedDatabase database,
+            DatabaseOwnerCredentials database,
             @Value("${hito.data-dir:./data}") Path data,
             BackupFolder backups,
             @Value("${hito.backup.before-upgrade:true}") boolean backupFirst) {

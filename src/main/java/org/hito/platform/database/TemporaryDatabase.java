@@ -25,7 +25,7 @@ public final class TemporaryDatabase {
                             programs,
                             trial.resolve("postgres"),
                             EmbeddedDatabase.SETTINGS,
-                            Passwords.random(),
+                            EmbeddedDatabasePasswords.random(),
                             database -> work.fill(database, trial.resolve("")));
                 } finally {
                     clear(trial, programs);

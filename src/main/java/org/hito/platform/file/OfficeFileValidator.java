@@ -123,16 +123,16 @@ public final class OfficeFileValidator {
             if (unpacked > maxUnpacked) {
                 throw new TooLarge("problem.file-unpacked", fileName, TooLarge.megabytes(maxUnpacked));
             }
-            String words = searched ? before + new String(buffer, 0, read, StandardCharsets.ISO_8859_1) : "";
-            if (open && name.equals(main) && before.isEmpty() && !words.startsWith("<?xml")) {
+            String text = searched ? before + new String(buffer, 0, read, StandardCharsets.ISO_8859_1) : "";
+            if (open && name.equals(main) && before.isEmpty() && !text.startsWith("<?xml")) {
                 // the manifest, which comes later, may say that the part is encrypted
                 unreadable = true;
-            } else if (words.contains("encryption-data")) {
+            } else if (text.contains("encryption-data")) {
                 wrong = LOCKED;
-            } else if (CALLS.stream().anyMatch(words::contains)) {
+            } else if (CALLS.stream().anyMatch(text::contains)) {
                 wrong = MACROS;
             }
-            before = words.substring(Math.max(0, words.length() - LONGEST_CALL));
+            before = text.substring(Math.max(0, text.length() - LONGEST_CALL));
         }
     }
 }

@@ -33,10 +33,10 @@ import tools.jackson.databind.node.ObjectNode;
 @Order(Ordered.HIGHEST_PRECEDENCE) // before other advice turns the record into a JSON tree or prefixes the location
 class ApiReplays implements ResponseBodyAdvice<Object> {
 
-    private final KeyedRequests requests;
+    private final IdempotentRequests requests;
     private final JsonMapper withoutSecrets;
 
-    ApiReplays(KeyedRequests requests, JsonMapper json) {
+    ApiReplays(IdempotentRequests requests, JsonMapper json) {
         this.requests = requests;
         this.withoutSecrets = json.rebuild()
                 .annotationIntrospector(new JacksonAnnotationIntrospector() {
@@ -61,7 +61,7 @@ class ApiReplays implements ResponseBodyAdvice<Object> {
             Class<? extends HttpMessageConverter<?>> converter,
             ServerHttpRequest request,
             ServerHttpResponse response) {
-        KeyedRequest keyed = KeyedRequest.current();
+        IdempotentRequest keyed = IdempotentRequest.current();
         if (keyed != null && !keyed.page && response instanceof ServletServerHttpResponse servlet) {
             int status = servlet.getServletResponse().getStatus();
             if (status < HttpStatus.BAD_REQUEST.value()) {

@@ -23,7 +23,7 @@ public final class Idempotency {
 
     /** Runs work whose transactions are not the effect of the request, such as saving a draft. They do not use up the key. */
     public static <T> T preparing(Supplier<T> work) {
-        KeyedRequest request = KeyedRequest.current();
+        IdempotentRequest request = IdempotentRequest.current();
         if (request == null || request.preparing) {
             return work.get();
         }
@@ -45,7 +45,7 @@ public final class Idempotency {
 
     /** Declares that the input is secret, so that its fingerprint is not stored. Call it before the transaction commits. */
     public static void inputIsSecret() {
-        KeyedRequest request = KeyedRequest.current();
+        IdempotentRequest request = IdempotentRequest.current();
         if (request != null) {
             request.secretInput = true;
         }
@@ -66,7 +66,7 @@ public final class Idempotency {
     }
 
     private static void announce(Supplier<StoredResponse> response) {
-        KeyedRequest request = KeyedRequest.current();
+        IdempotentRequest request = IdempotentRequest.current();
         if (request != null) {
             request.response = response.get();
         }

@@ -17,7 +17,7 @@ final class IdempotencyConflict extends ProblemException {
     }
 
     /** The key belongs to another request, so a retry never succeeds. */
-    static IdempotencyConflict keyReused(KeyedRequest request) {
+    static IdempotencyConflict keyReused(IdempotentRequest request) {
         return new IdempotencyConflict(
                 "idempotency-key-reused", request.page ? "problem.form-already-sent" : "problem.idempotency-key-used");
     }

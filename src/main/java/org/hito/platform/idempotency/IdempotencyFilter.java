@@ -16,9 +16,9 @@ import org.springframework.web.filter.OncePerRequestFilter;
 @Component
 class IdempotencyFilter extends OncePerRequestFilter {
 
-    private final ObjectProvider<KeyedRequests> requests;
+    private final ObjectProvider<IdempotentRequests> requests;
 
-    IdempotencyFilter(ObjectProvider<KeyedRequests> requests) {
+    IdempotencyFilter(ObjectProvider<IdempotentRequests> requests) {
         this.requests = requests;
     }
 
@@ -34,7 +34,7 @@ class IdempotencyFilter extends OncePerRequestFilter {
             chain.doFilter(
                     request.getHeader(Idempotency.HEADER) == null ? request : new RereadableRequest(request), response);
         } finally {
-            if (request.getAttribute(KeyedRequest.ATTRIBUTE) instanceof KeyedRequest keyed) {
+            if (request.getAttribute(IdempotentRequest.ATTRIBUTE) instanceof IdempotentRequest keyed) {
                 requests.getObject().end(keyed);
             }
         }

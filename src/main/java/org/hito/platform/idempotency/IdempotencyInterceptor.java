@@ -59,10 +59,10 @@ class IdempotencyInterceptor implements HandlerInterceptor, HandlerExceptionReso
         }
     }
 
-    private final KeyedRequests requests;
+    private final IdempotentRequests requests;
     private final HandlerTraits traits;
 
-    IdempotencyInterceptor(KeyedRequests requests, HandlerTraits traits) {
+    IdempotencyInterceptor(IdempotentRequests requests, HandlerTraits traits) {
         this.requests = requests;
         this.traits = traits;
     }
@@ -87,9 +87,9 @@ class IdempotencyInterceptor implements HandlerInterceptor, HandlerExceptionReso
         Set<String> secrets = secretFields(method);
         String fingerprint = content.fingerprint(key, page ? Set.of() : secrets);
         Consumer<String> begin = caller -> {
-            KeyedRequest keyed = new KeyedRequest(caller, key, RequestPaths.of(request), fingerprint, page);
+            IdempotentRequest keyed = new IdempotentRequest(caller, key, RequestPaths.of(request), fingerprint, page);
             keyed.secretInput = page && !secrets.isEmpty();
-            request.setAttribute(KeyedRequest.ATTRIBUTE, keyed);
+            request.setAttribute(IdempotentRequest.ATTRIBUTE, keyed);
             requests.begin(keyed).ifPresent(earlier -> {
                 keyed.finished = true;
                 throw new Replay(earlier);
@@ -134,7 +134,7 @@ class IdempotencyInterceptor implements HandlerInterceptor, HandlerExceptionReso
     @Override
     public void postHandle(
             HttpServletRequest request, HttpServletResponse response, Object handler, @Nullable ModelAndView view) {
-        KeyedRequest keyed = KeyedRequest.current();
+        IdempotentRequest keyed = IdempotentRequest.current();
         if (keyed == null) {
             return;
         }
@@ -170,7 +170,7 @@ class IdempotencyInterceptor implements HandlerInterceptor, HandlerExceptionReso
         if (failure instanceof Replay replay) {
             return Optional.of(replay.response);
         }
-        KeyedRequest keyed = KeyedRequest.current();
+        IdempotentRequest keyed = IdempotentRequest.current();
         if (keyed == null) {
             return Optional.empty();
         }

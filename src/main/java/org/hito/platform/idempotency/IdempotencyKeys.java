@@ -74,7 +74,7 @@ public class IdempotencyKeys {
     }
 
     /** Writes the key and the response so far. Until the request is finished, it does so only in a transaction that has written. */
-    Saved save(KeyedRequest request) {
+    Saved save(IdempotentRequest request) {
         StoredResponse response = request.response;
         return jdbc.sql(
                         """
@@ -115,7 +115,7 @@ public class IdempotencyKeys {
         return body == null ? null : EXACT_JSON.writeValueAsBytes(body);
     }
 
-    void release(KeyedRequest request) {
+    void release(IdempotentRequest request) {
         jdbc.sql("DELETE FROM idempotency_key WHERE id = ? AND attempt = ?")
                 .params(request.id, request.attempt)
                 .update();

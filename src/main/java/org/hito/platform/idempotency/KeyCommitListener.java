@@ -23,7 +23,7 @@ class KeyCommitListener implements TransactionExecutionListener {
 
     @Override
     public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
-        KeyedRequest request = KeyedRequest.current();
+        IdempotentRequest request = IdempotentRequest.current();
         if (request != null && request.transaction == null && failure == null) {
             request.transaction = transaction;
         }
@@ -31,7 +31,7 @@ class KeyCommitListener implements TransactionExecutionListener {
 
     @Override
     public void beforeCommit(TransactionExecution transaction) {
-        KeyedRequest request = KeyedRequest.current();
+        IdempotentRequest request = IdempotentRequest.current();
         if (request == null
                 || request.applied
                 || !transaction.equals(request.transaction)
@@ -60,7 +60,7 @@ class KeyCommitListener implements TransactionExecutionListener {
     }
 
     private static void ended(TransactionExecution transaction) {
-        KeyedRequest request = KeyedRequest.current();
+        IdempotentRequest request = IdempotentRequest.current();
         if (request != null && transaction.equals(request.transaction)) {
             request.transaction = null;
         }

@@ -39,19 +39,19 @@ final class PageReplays {
 
     /** Empty if the form was rejected or recorded nothing, so that it can be sent again. */
     static Optional<StoredResponse> capture(
-            KeyedRequest keyed, HttpServletRequest request, @Nullable ModelAndView view) {
+            IdempotentRequest keyed, HttpServletRequest request, @Nullable ModelAndView view) {
         FlashMap flash = RequestContextUtils.getOutputFlashMap(request);
         if (view == null || (view.getStatus() != null && view.getStatus().isError()) || "bad".equals(flash.get(TONE))) {
             return Optional.empty();
         }
         String name = view.getViewName();
         // Other flash attributes may hold a secret link.
-        Map<String, Object> notice = new HashMap<>(flash);
-        notice.keySet().retainAll(Set.of("notice", TONE));
-        boolean repeatable = flash.isEmpty() || !notice.isEmpty();
+        Map<String, Object> flashMessage = new HashMap<>(flash);
+        flashMessage.keySet().retainAll(Set.of("notice", TONE));
+        boolean repeatable = flash.isEmpty() || !flashMessage.isEmpty();
         if (name != null && name.startsWith(REDIRECT) && repeatable && (keyed.applied || keyed.prepared)) {
             ObjectNode body = JsonNodeFactory.instance.objectNode();
-            body.set(FLASH, simpleValues(notice));
+            body.set(FLASH, simpleValues(flashMessage));
             body.set(QUERY, simpleValues(view.getModel()));
             return Optional.of(new StoredResponse(HttpStatus.FOUND.value(), withoutSecret(name, request), body, true));
         }

@@ -46,11 +46,11 @@ final class ListFilters<T> {
     }
 
     private @Nullable Sort<T> sort() {
-        String asked = url.own(ListParameters.SORT);
-        if (asked.isEmpty()) {
+        String requestedSort = url.own(ListParameters.SORT);
+        if (requestedSort.isEmpty()) {
             return list.source.defaultSort(list.columns);
         }
-        return sorts().filter(it -> it.parameter().equals(asked))
+        return sorts().filter(it -> it.parameter().equals(requestedSort))
                 .findFirst()
                 .orElseThrow(() -> invalid(ListParameters.SORT, sorts().map(Sort::parameter)));
     }

@@ -58,10 +58,10 @@ final class MemorySource<T> extends ListSource<T> {
     }
 
     private List<T> matching(ListQuery<T> query) {
-        List<String> words = List.of(SearchPatterns.plain(query.search()).split("\\s+"));
+        List<String> terms = List.of(SearchPatterns.plain(query.search()).split("\\s+"));
         return rows.stream()
                 .filter(row -> query.conditions().stream().allMatch(it -> meets(row, it)))
-                .filter(row -> query.search().isEmpty() || words.stream().allMatch(searchedText(row, query)::contains))
+                .filter(row -> query.search().isEmpty() || terms.stream().allMatch(searchedText(row, query)::contains))
                 .toList();
     }
 

@@ -39,12 +39,12 @@ class AsOfFilter extends OncePerRequestFilter {
     @Override
     protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws ServletException, IOException {
-        Optional<Instant> asked = day.past(request);
-        if (asked.isEmpty()) {
+        Optional<Instant> requested = day.past(request);
+        if (requested.isEmpty()) {
             chain.doFilter(request, response);
             return;
         }
-        Instant at = asked.get();
+        Instant at = requested.get();
         Instant begin = asOfReader.historyStart();
         if (at.isBefore(begin)) {
             throw new BadInput("problem.past-not-kept", dateFormatter.day(begin));

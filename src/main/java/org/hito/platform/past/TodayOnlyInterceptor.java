@@ -47,11 +47,11 @@ class TodayOnlyInterceptor implements HandlerInterceptor, WebMvcConfigurer {
                 && AsOfParameter.isPresent(request)
                 && !asOf.isAsOf(path)
                 && !asOf.isTimeless(path)) {
-            day.past(request).ifPresent(asked -> {
+            day.past(request).ifPresent(requested -> {
                 if (!isPage(method)) {
                     throw new BadInput("problem.past-of-list");
                 }
-                request.setAttribute(PageLayout.NOT_SHOWN, asked);
+                request.setAttribute(PageLayout.NOT_SHOWN, requested);
             });
         }
         return true;

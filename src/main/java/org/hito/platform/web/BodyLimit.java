@@ -36,11 +36,11 @@ class BodyLimit {
         if (type.startsWith("multipart/")) {
             return request;
         }
-        long told = request.getContentLengthLong();
-        if (told > bytes && type.startsWith(MediaType.APPLICATION_FORM_URLENCODED_VALUE)) {
+        long contentLength = request.getContentLengthLong();
+        if (contentLength > bytes && type.startsWith(MediaType.APPLICATION_FORM_URLENCODED_VALUE)) {
             throw tooLarge();
         }
-        return told >= 0 && told <= bytes ? request : new LimitedRequest(request, told > bytes ? 0 : bytes);
+        return contentLength >= 0 && contentLength <= bytes ? request : new LimitedRequest(request, contentLength > bytes ? 0 : bytes);
     }
 
     private TooLarge tooLarge() {

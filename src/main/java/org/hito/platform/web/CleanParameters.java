@@ -45,7 +45,7 @@ class CleanParameters extends OncePerRequestFilter implements HandlerInterceptor
 
     @Override
     public void addInterceptors(InterceptorRegistry registry) {
-        // after ParameterValues, which rejects NUL
+        // after ParameterValueValidator, which rejects NUL
         registry.addInterceptor(this).order(-1);
     }
 

@@ -7,7 +7,7 @@ import org.springframework.web.bind.WebDataBinder;
 import org.springframework.web.bind.annotation.ControllerAdvice;
 import org.springframework.web.bind.annotation.InitBinder;
 
-/** Reads date parameters as ISO dates. {@link ParameterValues} checks their years. */
+/** Reads date parameters as ISO dates. {@link ParameterValueValidator} checks their years. */
 @ControllerAdvice
 class DateParameters {
 

@@ -53,36 +53,36 @@ class FastHandlerLookup implements WebMvcRegistrations {
         private static final String[] ANY = {};
 
         private final Map<RequestMappingInfo, String[]> shapes = new ConcurrentHashMap<>();
-        private final ThreadLocal<String @Nullable []> asked = new ThreadLocal<>();
+        private final ThreadLocal<String @Nullable []> requestSegments = new ThreadLocal<>();
 
         @Override
         protected @Nullable HandlerMethod lookupHandlerMethod(String path, HttpServletRequest request)
                 throws Exception {
-            asked.set(path.split("/", -1));
+            requestSegments.set(path.split("/", -1));
             try {
                 return super.lookupHandlerMethod(path, request);
             } finally {
-                asked.remove();
+                requestSegments.remove();
             }
         }
 
         @Override
         protected @Nullable RequestMappingInfo getMatchingMapping(RequestMappingInfo info, HttpServletRequest request) {
-            String[] words = asked.get();
-            return words == null || fits(shapes.computeIfAbsent(info, PrefilteringHandlerMapping::shape), words)
+            String[] segments = requestSegments.get();
+            return segments == null || fits(shapes.computeIfAbsent(info, PrefilteringHandlerMapping::shape), segments)
                     ? super.getMatchingMapping(info, request)
                     : null;
         }
 
-        private static boolean fits(String[] shape, String[] words) {
+        private static boolean fits(String[] shape, String[] segments) {
             if (shape == ANY) {
                 return true;
             }
-            if (shape.length != words.length) {
+            if (shape.length != segments.length) {
                 return false;
             }
             for (int at = 0; at < shape.length; at++) {
-                if (!shape[at].isEmpty() && !shape[at].equals(words[at]) && isPlain(words[at])) {
+                if (!shape[at].isEmpty() && !shape[at].equals(segments[at]) && isPlain(segments[at])) {
                     return false;
                 }
             }

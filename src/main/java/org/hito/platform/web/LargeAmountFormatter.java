@@ -22,15 +22,15 @@ public final class LargeAmountFormatter {
         if (amount.compareTo(SMALLEST) < 0) {
             return "";
         }
-        String words = "";
+        String text = "";
         for (String entry : scales.split(",", -1)) {
             String[] scale = entry.split(":", -1);
             BigDecimal count = amount.movePointLeft(Integer.parseInt(scale[0])).setScale(DECIMALS, RoundingMode.DOWN);
             int size = count.compareTo(BigDecimal.ONE);
             if (size >= 0) {
-                words = NumberFormat.getNumberInstance(locale).format(count) + " " + scale[size == 0 ? 1 : 2];
+                text = NumberFormat.getNumberInstance(locale).format(count) + " " + scale[size == 0 ? 1 : 2];
             }
         }
-        return words;
+        return text;
     }
 }

@@ -58,14 +58,14 @@ public class MessageFormatter {
 
     /** Joins the labels of the constants into a list: "propuso, ajustó y formuló". */
     public String and(String keys, List<? extends Enum<?>> constants) {
-        List<String> words =
+        List<String> labels =
                 constants.stream().map(it -> format(keys + it.name(), Map.of())).toList();
-        int last = words.size() - 1;
+        int last = labels.size() - 1;
         return last < 1
-                ? String.join("", words)
+                ? String.join("", labels)
                 : String.valueOf(messages.getMessage(
                         "platform.and",
-                        new Object[] {String.join(", ", words.subList(0, last)), words.get(last)},
+                        new Object[] {String.join(", ", labels.subList(0, last)), labels.get(last)},
                         LocaleContextHolder.getLocale()));
     }
 
@@ -81,10 +81,10 @@ public class MessageFormatter {
         if (value == null) {
             return "";
         }
-        String told = String.valueOf(value);
-        Matcher amount = AMOUNT.matcher(told);
+        String raw = String.valueOf(value);
+        Matcher amount = AMOUNT.matcher(raw);
         return amount.matches()
                 ? AMOUNTS.of(new BigDecimal(amount.group(1)), amount.group(2))
-                : String.valueOf(dateFormatter.formatIfDate(told));
+                : String.valueOf(dateFormatter.formatIfDate(raw));
     }
 }

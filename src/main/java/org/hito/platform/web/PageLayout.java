@@ -33,7 +33,7 @@ public class PageLayout {
 
     private final HttpServletRequest request;
     private final SingletonSupplier<Optional<LayoutUserProvider>> people;
-    private final SingletonSupplier<Optional<OpenTaskCounter>> inbox;
+    private final SingletonSupplier<Optional<OpenTaskCounter>> taskCounter;
     private final List<MenuEntry> menu;
     private final CommunityProfile community;
     private final DateFormatter dateFormatter;
@@ -43,7 +43,7 @@ public class PageLayout {
     PageLayout(
             HttpServletRequest request,
             ObjectProvider<LayoutUserProvider> people,
-            ObjectProvider<OpenTaskCounter> inbox,
+            ObjectProvider<OpenTaskCounter> taskCounter,
             ObjectProvider<MenuEntry> menu,
             CommunityProfile community,
             DateFormatter dateFormatter,
@@ -51,7 +51,7 @@ public class PageLayout {
             AsOfPaths asOf) {
         this.request = request;
         this.people = SingletonSupplier.of(() -> people.stream().findFirst());
-        this.inbox = SingletonSupplier.of(() -> inbox.stream().findFirst());
+        this.taskCounter = SingletonSupplier.of(() -> taskCounter.stream().findFirst());
         this.menu = menu.stream().toList();
         this.community = community;
         this.dateFormatter = dateFormatter;
@@ -90,7 +90,7 @@ public class PageLayout {
         LayoutUserProvider.Person person = getPerson();
         return person == null || person.guest()
                 ? 0
-                : inbox.obtain().map(OpenTaskCounter::ofCurrentPerson).orElse(0);
+                : taskCounter.obtain().map(OpenTaskCounter::ofCurrentPerson).orElse(0);
     }
 
     public MainMenu menuFor(LayoutUserProvider.@Nullable Person person) {
@@ -152,15 +152,15 @@ public class PageLayout {
     /** The formatted as-of date, with the time if one was requested. */
     public @Nullable String getAsOfWords() {
         Instant past = AsOfTime.read();
-        String asked = request.getParameter(AsOfPaths.AT);
+        String requested = request.getParameter(AsOfPaths.AT);
         return past == null
                 ? null
-                : asked != null && asked.contains("T") ? dateFormatter.moment(past) : dateFormatter.day(past);
+                : requested != null && requested.contains("T") ? dateFormatter.moment(past) : dateFormatter.day(past);
     }
 
     /** The requested as-of date, on a page that can only show current data. */
     public @Nullable LocalDate getNotShown() {
-        return request.getAttribute(NOT_SHOWN) instanceof Instant asked ? dateFormatter.date(asked) : null;
+        return request.getAttribute(NOT_SHOWN) instanceof Instant requested ? dateFormatter.date(requested) : null;
     }
 
     /** Whether the current page can be viewed as of a past date. */

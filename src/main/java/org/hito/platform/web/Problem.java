@@ -25,24 +25,24 @@ record Problem(
         String detail,
         boolean recorded) {
 
-    static Problem of(ProblemException refusal) {
+    static Problem of(ProblemException exception) {
         HttpHeaders headers = new HttpHeaders();
-        if (refusal instanceof TooManyRequests tooManyRequests) {
+        if (exception instanceof TooManyRequests tooManyRequests) {
             headers.set(HttpHeaders.RETRY_AFTER, String.valueOf(tooManyRequests.retryAfter()));
-        } else if (refusal instanceof NotSignedIn notSignedIn) {
+        } else if (exception instanceof NotSignedIn notSignedIn) {
             headers.set(HttpHeaders.WWW_AUTHENTICATE, notSignedIn.challenge());
         }
         return new Problem(
-                refusal.type(),
-                refusal.status(),
-                refusal.messageKey(),
-                refusal.args(),
-                refusal.members(),
+                exception.type(),
+                exception.status(),
+                exception.messageKey(),
+                exception.args(),
+                exception.members(),
                 headers,
-                refusal.detail(),
-                refusal.countsAsRejection()
-                        && (refusal.isByRule()
-                                || worthRecording(refusal.status().value())));
+                exception.detail(),
+                exception.countsAsRejection()
+                        && (exception.isByRule()
+                                || worthRecording(exception.status().value())));
     }
 
     static Problem of(String type, int status) {

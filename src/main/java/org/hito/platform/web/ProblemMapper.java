@@ -69,8 +69,8 @@ final class ProblemMapper {
     }
 
     private static @Nullable Problem known(Throwable failure) {
-        if (failure instanceof ProblemException refusal) {
-            return Problem.of(refusal);
+        if (failure instanceof ProblemException rejection) {
+            return Problem.of(rejection);
         }
         if (failure instanceof AuthenticationException) {
             return ofStatus(401);
@@ -87,8 +87,8 @@ final class ProblemMapper {
 
     private static @Nullable Problem ofRequest(Throwable failure) {
         if (failure instanceof HttpMessageNotReadableException unreadable) {
-            return unreadable.getMostSpecificCause() instanceof ProblemException refusal
-                    ? Problem.of(refusal)
+            return unreadable.getMostSpecificCause() instanceof ProblemException rejection
+                    ? Problem.of(rejection)
                     : BindingProblems.ofBody(unreadable);
         }
         if (failure instanceof StackOverflowError) {

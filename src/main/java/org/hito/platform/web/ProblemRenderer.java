@@ -35,14 +35,14 @@ public class ProblemRenderer {
     private final LocaleResolver locales;
     private final JsonMapper json;
     private final RejectionRecorder recorder;
-    private final RequestLimits limits;
+    private final SizeLimitMessages limits;
 
     ProblemRenderer(
             MessageSource texts,
             LocaleResolver locales,
             JsonMapper json,
             RejectionRecorder recorder,
-            RequestLimits limits) {
+            SizeLimitMessages limits) {
         this.texts = texts;
         this.locales = locales;
         this.json = json;
@@ -100,16 +100,16 @@ public class ProblemRenderer {
             throws IOException {
         Problem problem = limits.named(general, failure);
         recorder.record(problem, request);
-        Map<String, Object> told = document(problem, failure, request);
+        Map<String, Object> body = document(problem, failure, request);
         response.resetBuffer();
         response.setStatus(problem.status().value());
         problem.headers().forEach((name, values) -> values.forEach(value -> response.setHeader(name, value)));
         if (prefersJson(request)) {
             response.setContentType(MediaType.APPLICATION_PROBLEM_JSON_VALUE);
-            response.getOutputStream().write(json.writeValueAsBytes(told));
+            response.getOutputStream().write(json.writeValueAsBytes(body));
             return null;
         }
-        ModelAndView page = new ModelAndView("error", told);
+        ModelAndView page = new ModelAndView("error", body);
         page.setStatus(problem.status());
         return page;
     }
@@ -121,25 +121,25 @@ public class ProblemRenderer {
 
     private Map<String, Object> document(Problem problem, @Nullable Throwable failure, HttpServletRequest request) {
         Locale language = locales.resolveLocale(request);
-        Map<String, Object> told = new LinkedHashMap<>();
-        told.put("type", "urn:hito:problem:" + problem.type());
+        Map<String, Object> body = new LinkedHashMap<>();
+        body.put("type", "urn:hito:problem:" + problem.type());
         String title = texts.getMessage("problem.title." + problem.type(), null, null, language);
-        told.put(
+        body.put(
                 "title",
                 title == null ? text("problem.title." + problem.status().value(), problem, language) : title);
-        told.put("status", problem.status().value());
-        told.put("detail", text(problem.messageKey(), problem, language));
+        body.put("status", problem.status().value());
+        body.put("detail", text(problem.messageKey(), problem, language));
         if (RequestPaths.of(request).startsWith("/api/engine/")) {
             // Camunda's clients show this member.
-            told.put("message", told.get("detail"));
+            body.put("message", body.get("detail"));
         }
         if (problem.status().is5xxServerError()) {
             String reference = UUID.randomUUID().toString().substring(0, 8);
             LOG.error("Failure {} at {} {}", reference, request.getMethod(), RequestPaths.of(request), failure);
-            told.put("reference", reference);
+            body.put("reference", reference);
         }
-        problem.members().forEach(told::putIfAbsent);
-        return told;
+        problem.members().forEach(body::putIfAbsent);
+        return body;
     }
 
     private String text(String key, Problem problem, Locale language) {

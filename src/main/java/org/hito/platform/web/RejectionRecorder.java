@@ -41,13 +41,13 @@ class RejectionRecorder {
     /** Matches a milestone code, or a formatted date with or without a time. */
     private static final Pattern FIGURE = Pattern.compile("M\\d|\\d{1,2} \\p{L}{3,4}\\.? \\d{4}(, \\d{1,2}:\\d{2})?");
 
-    private final RejectionThrottle refusals;
+    private final RejectionThrottle throttle;
     private final CurrentUser currentUser;
     private final ObjectProvider<LayoutUserProvider> people;
 
-    RejectionRecorder(RejectionThrottle refusals, CurrentUser currentUser, ObjectProvider<LayoutUserProvider> people) {
+    RejectionRecorder(RejectionThrottle throttle, CurrentUser currentUser, ObjectProvider<LayoutUserProvider> people) {
         this.people = people;
-        this.refusals = refusals;
+        this.throttle = throttle;
         this.currentUser = currentUser;
     }
 
@@ -58,7 +58,7 @@ class RejectionRecorder {
             return;
         }
         try {
-            refusals.record(new RejectionCounts.Rejection(
+            throttle.record(new RejectionCounts.Rejection(
                     currentUser.person(),
                     problem.type(),
                     request.getMethod(),
@@ -76,15 +76,15 @@ class RejectionRecorder {
      * come only from Hito.
      */
     private static List<Object> loggableArguments(Problem problem) {
-        List<Object> told = Arrays.asList(problem.args());
+        List<Object> arguments = Arrays.asList(problem.args());
         return problem.detail().equals(problem.messageKey())
-                        && told.stream().allMatch(it -> it instanceof Number || isLoggable(it, problem))
-                ? told
+                        && arguments.stream().allMatch(it -> it instanceof Number || isLoggable(it, problem))
+                ? arguments
                 : List.of();
     }
 
-    private static boolean isLoggable(Object told, Problem problem) {
-        return told instanceof String text
+    private static boolean isLoggable(Object arguments, Problem problem) {
+        return arguments instanceof String text
                 && (FIGURE.matcher(text).matches()
                         || text.equals(problem.members().get("currency")));
     }

@@ -19,21 +19,21 @@ class ThemeChoice implements HandlerInterceptor {
 
     @Override
     public boolean preHandle(HttpServletRequest request, HttpServletResponse response, Object handler) {
-        String asked = request.getParameter(NAME);
-        if (asked != null && THEMES.contains(asked)) {
-            Cookie cookie = new Cookie(NAME, asked);
+        String requested = request.getParameter(NAME);
+        if (requested != null && THEMES.contains(requested)) {
+            Cookie cookie = new Cookie(NAME, requested);
             cookie.setPath("/");
             cookie.setMaxAge((int) Duration.ofDays(365).toSeconds());
             cookie.setAttribute("SameSite", "Lax");
             response.addCookie(cookie);
-            request.setAttribute(ThemeChoice.class.getName(), asked);
+            request.setAttribute(ThemeChoice.class.getName(), requested);
         }
         return true;
     }
 
     static @Nullable String of(HttpServletRequest request) {
-        if (request.getAttribute(ThemeChoice.class.getName()) instanceof String asked) {
-            return asked;
+        if (request.getAttribute(ThemeChoice.class.getName()) instanceof String requested) {
+            return requested;
         }
         Cookie cookie = WebUtils.getCookie(request, NAME);
         return cookie != null && THEMES.contains(cookie.getValue()) ? cookie.getValue() : null;

@@ -75,29 +75,29 @@ class TomcatErrors implements WebServerFactoryCustomizer<ConfigurableTomcatWebSe
             if (!ours || !response.setErrorReported()) {
                 return;
             }
-            Map<String, Object> told = answers.document(response.getStatus(), request);
+            Map<String, Object> body = answers.document(response.getStatus(), request);
             boolean document = String.valueOf(request.getRequestURI()).startsWith(prefix + "/api");
             response.setHeader("X-Content-Type-Options", "nosniff");
             response.setHeader("Content-Security-Policy", "default-src 'none'; style-src 'self'; font-src 'self'");
             response.setCharacterEncoding(StandardCharsets.UTF_8.name());
             response.setContentType(document ? MediaType.APPLICATION_PROBLEM_JSON_VALUE : MediaType.TEXT_HTML_VALUE);
             try (Writer writer = Objects.requireNonNull(response.getReporter())) {
-                writer.write(document ? json.writeValueAsString(told) : page(told, request));
+                writer.write(document ? json.writeValueAsString(body) : page(body, request));
                 response.finishResponse();
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
         }
 
-        private String page(Map<String, Object> told, Request request) {
+        private String page(Map<String, Object> body, Request request) {
             var language = locales.resolveLocale(request);
-            String title = HtmlUtils.htmlEscape(String.valueOf(told.get("title")), "UTF-8");
+            String title = HtmlUtils.htmlEscape(String.valueOf(body.get("title")), "UTF-8");
             return PAGE.formatted(
                     language.getLanguage(),
                     title,
                     prefix + assets.path("app.css"),
                     title,
-                    HtmlUtils.htmlEscape(String.valueOf(told.get("detail")), "UTF-8"),
+                    HtmlUtils.htmlEscape(String.valueOf(body.get("detail")), "UTF-8"),
                     prefix,
                     texts.getMessage("platform.error.start", null, language));
         }

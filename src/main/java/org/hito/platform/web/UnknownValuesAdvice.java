@@ -44,8 +44,8 @@ class UnknownValuesAdvice implements ResponseBodyAdvice<Object> {
                 || StoredEnum.unknown().isEmpty()) {
             return body;
         }
-        ObjectNode told = json.valueToTree(body);
-        told.set("unknownWords", json.valueToTree(StoredEnum.unknown()));
-        return told;
+        ObjectNode tree = json.valueToTree(body);
+        tree.set("unknownWords", json.valueToTree(StoredEnum.unknown()));
+        return tree;
     }
 }

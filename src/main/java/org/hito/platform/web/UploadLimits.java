@@ -15,7 +15,7 @@ import org.springframework.web.context.request.ServletRequestAttributes;
 
 /**
  * The size limits of the current upload. The servlet API has one configuration for all routes, but Tomcat reads it each time it
- * parses a request. Only a signed-in user gets the limit of a {@link LargeUpload}.
+ * parses a request. Only a signed-in user gets the limit of a {@link LargeUploadRoute}.
  */
 @Component
 public class UploadLimits extends MultipartConfigElement {
@@ -26,13 +26,13 @@ public class UploadLimits extends MultipartConfigElement {
     private static final long ENVELOPE = 64 << 10;
 
     private final long largeFile;
-    private final ObjectProvider<LargeUpload> routes;
+    private final ObjectProvider<LargeUploadRoute> routes;
     private final CurrentUser currentUser;
 
     UploadLimits(
             MultipartProperties standard,
             @Value("${hito.max-large-upload:500MB}") DataSize largeFile,
-            ObjectProvider<LargeUpload> routes,
+            ObjectProvider<LargeUploadRoute> routes,
             CurrentUser currentUser) {
         super(
                 standard.getLocation(),

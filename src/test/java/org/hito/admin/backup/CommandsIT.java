@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.hito.HitoCommandLine;
 import org.hito.platform.backup.BackupFolder.StoredBackup;
-import org.hito.platform.backup.OwnedDatabase;
+import org.hito.platform.backup.DatabaseOwnerCredentials;
 import org.hito.platform.backup.TakeBackup;
 import org.hito.platform.database.TestServer;
 import org.hito.testing.TestPostgres;
@@ -34,7 +34,7 @@ class CommandsIT {
         TestPostgres.Database elsewhere = TestPostgres.fresh();
         Path moved = folder.resolve("moved.zip");
         new TakeBackup(
-                        new OwnedDatabase(
+                        new DatabaseOwnerCredentials(
                                 elsewhere.url(), elsewhere.owner(), elsewhere.ownerPassword(), elsewhere.application()),
                         folder)
                 .to(moved);

@@ -22,7 +22,7 @@ import org.hito.identity.People;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Sha256;
 import org.hito.platform.backup.BackupFolder;
-import org.hito.platform.backup.OwnedDatabase;
+import org.hito.platform.backup.DatabaseOwnerCredentials;
 import org.hito.platform.backup.TakeBackup;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
@@ -41,7 +41,7 @@ class NightlyBackupsIT {
     CreationScene scene;
 
     @Autowired
-    OwnedDatabase database;
+    DatabaseOwnerCredentials database;
 
     @Autowired
     Checkpoints checkpoints;

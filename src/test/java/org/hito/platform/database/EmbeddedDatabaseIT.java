@@ -84,7 +84,7 @@ class EmbeddedDatabaseIT {
         Path passwords = folder.resolve("postgres/passwords.properties");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(passwords)))
                 .isEqualTo("rw-------");
-        assertThat(Passwords.readOrCreate(passwords).toString()).isEqualTo("Passwords");
+        assertThat(EmbeddedDatabasePasswords.readOrCreate(passwords).toString()).isEqualTo("Passwords");
         try (EmbeddedDatabase database = EmbeddedDatabase.open(folder)) {
             assertThatThrownBy(() -> DriverManager.getConnection(database.url("hito"), "hito_app", "wrong"))
                     .isInstanceOf(SQLException.class)

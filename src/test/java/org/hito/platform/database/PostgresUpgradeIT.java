@@ -11,7 +11,7 @@ import java.sql.ResultSet;
 import java.util.zip.ZipFile;
 import org.hito.platform.backup.BackupFile;
 import org.hito.platform.backup.LoadBackup;
-import org.hito.platform.backup.OwnedDatabase;
+import org.hito.platform.backup.DatabaseOwnerCredentials;
 import org.hito.platform.backup.TakeBackup;
 import org.hito.platform.startup.StartupRefused;
 import org.hito.testing.TestPostgres;
@@ -39,7 +39,7 @@ class PostgresUpgradeIT {
                 programs,
                 place,
                 EmbeddedDatabase.SETTINGS,
-                Passwords.readOrCreate(place.resolve("passwords.properties")),
+                EmbeddedDatabasePasswords.readOrCreate(place.resolve("passwords.properties")),
                 this::fill);
     }
 
@@ -52,10 +52,10 @@ class PostgresUpgradeIT {
         return home;
     }
 
-    private void fill(OwnedDatabase older) throws IOException, java.sql.SQLException {
+    private void fill(DatabaseOwnerCredentials older) throws IOException, java.sql.SQLException {
         TestPostgres.Database now = TestPostgres.fresh();
         Path file = folder.resolve("all.zip");
-        new TakeBackup(new OwnedDatabase(now.url(), now.owner(), now.ownerPassword(), now.application()), folder)
+        new TakeBackup(new DatabaseOwnerCredentials(now.url(), now.owner(), now.ownerPassword(), now.application()), folder)
                 .to(file);
         try (BackupFile backup = BackupFile.open(file);
                 Connection owner = older.connect()) {

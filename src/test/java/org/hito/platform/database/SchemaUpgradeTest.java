@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.flywaydb.core.Flyway;
 import org.hito.platform.backup.BackupFile;
 import org.hito.platform.backup.BackupFolder;
-import org.hito.platform.backup.OwnedDatabase;
+import org.hito.platform.backup.DatabaseOwnerCredentials;
 import org.hito.platform.startup.StartupRefused;
 import org.hito.testing.TestPostgres;
 import org.hito.workflow.engine.EngineTables;
@@ -62,8 +62,8 @@ class SchemaUpgradeTest {
     }
 
     private void upgrade() {
-        OwnedDatabase owned =
-                new OwnedDatabase(database.url(), database.owner(), database.ownerPassword(), database.application());
+        DatabaseOwnerCredentials owned =
+                new DatabaseOwnerCredentials(database.url(), database.owner(), database.ownerPassword(), database.application());
         new SchemaUpgrade(owned, folder, new BackupFolder(folder.resolve("backups")), true)
                 .migrate(Flyway.configure()
                         .dataSource(database.url(), database.owner(), database.ownerPassword())

@@ -51,14 +51,14 @@ public final class ServedDatabase {
     }
 
     private List<String> settings(String name) throws IOException {
-        Passwords passwords = Passwords.readOrCreate(folder.resolve("passwords.properties"));
+        EmbeddedDatabasePasswords embeddedDatabasePasswords = EmbeddedDatabasePasswords.readOrCreate(folder.resolve("passwords.properties"));
         return List.of(
                 "--spring.profiles.active=demo",
                 "--spring.datasource.url=" + url(name),
                 "--spring.datasource.username=" + EmbeddedDatabase.APPLICATION,
-                "--spring.datasource.password=" + passwords.application(),
+                "--spring.datasource.password=" + embeddedDatabasePasswords.application(),
                 "--spring.flyway.user=" + EmbeddedDatabase.OWNER,
-                "--spring.flyway.password=" + passwords.owner());
+                "--spring.flyway.password=" + embeddedDatabasePasswords.owner());
     }
 
     private String url(String name) throws IOException {
@@ -71,6 +71,6 @@ public final class ServedDatabase {
     }
 
     private String password() throws IOException {
-        return Passwords.readOrCreate(folder.resolve("passwords.properties")).superuser();
+        return EmbeddedDatabasePasswords.readOrCreate(folder.resolve("passwords.properties")).superuser();
     }
 }

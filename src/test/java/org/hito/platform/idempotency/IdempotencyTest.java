@@ -69,7 +69,7 @@ class IdempotencyTest {
     DataSource dataSource;
 
     @Autowired
-    KeyedRequests requests;
+    IdempotentRequests requests;
 
     private final String key = UUID.randomUUID().toString();
     private CreationScene.Stage stage;
@@ -145,7 +145,7 @@ class IdempotencyTest {
             Thread duplicate = new Thread(second);
             duplicate.start();
             await().atMost(Duration.ofMinutes(1)).until(() -> Arrays.stream(duplicate.getStackTrace())
-                    .anyMatch(it -> it.getClassName().equals(KeyedRequests.class.getName())));
+                    .anyMatch(it -> it.getClassName().equals(IdempotentRequests.class.getName())));
             duplicate.interrupt();
             assertThat(second.get()).contains("urn:hito:problem:request-in-progress");
             blocker.rollback();

@@ -23,7 +23,7 @@ class PartialResponseTest {
             mock(LocaleResolver.class),
             new JsonMapper(),
             mock(RejectionRecorder.class),
-            mock(RequestLimits.class));
+            mock(SizeLimitMessages.class));
 
     @Test
     void a_failure_in_the_middle_of_an_answer_is_logged_and_thrown_on(CapturedOutput log) {

@@ -15,7 +15,7 @@ import org.hito.platform.Ids;
 import org.hito.platform.ProblemException;
 import org.hito.platform.TooLarge;
 import org.hito.platform.file.WrongFileType;
-import org.hito.platform.web.LargeUpload;
+import org.hito.platform.web.LargeUploadRoute;
 import org.hito.results.base.BusinessBases;
 import org.hito.results.base.DefineClusterCodes;
 import org.hito.results.base.ExtractDetails;
@@ -65,8 +65,8 @@ class BusinessBasePages {
     }
 
     @Bean
-    static LargeUpload extractUpload() {
-        return new LargeUpload(BusinessBases.PAGE);
+    static LargeUploadRoute extractUpload() {
+        return new LargeUploadRoute(BusinessBases.PAGE);
     }
 
     @GetMapping(BusinessBases.PAGE)

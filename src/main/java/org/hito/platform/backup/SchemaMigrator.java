@@ -25,13 +25,13 @@ import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 import org.springframework.core.io.support.SpringFactoriesLoader;
 
 /** Creates the database schema with Flyway, at the current version or at an earlier set of migrations. */
-final class Schema {
+final class SchemaMigrator {
 
     private static final String SCRIPTS = "classpath*:db/migration/V*.sql";
 
-    private final OwnedDatabase database;
+    private final DatabaseOwnerCredentials database;
 
-    Schema(OwnedDatabase database) {
+    SchemaMigrator(DatabaseOwnerCredentials database) {
         this.database = database;
     }
 
@@ -83,7 +83,7 @@ final class Schema {
     static Set<String> unknown(Collection<String> migrations) {
         Set<MigrationVersion> known = Stream.concat(
                         java().stream().map(JavaMigration::getVersion),
-                        scripts().map(Schema::version))
+                        scripts().map(SchemaMigrator::version))
                 .collect(Collectors.toSet());
         return migrations.stream()
                 .filter(it -> !known.contains(MigrationVersion.fromVersion(it)))

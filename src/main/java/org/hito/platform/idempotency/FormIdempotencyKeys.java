@@ -17,10 +17,10 @@ import org.springframework.web.servlet.support.RequestDataValueProcessor;
  * for hidden fields, so this wraps the one for the CSRF token.
  */
 @Component
-class FormKeys implements BeanPostProcessor {
+class FormIdempotencyKeys implements BeanPostProcessor {
 
-    private static final String POSTS = FormKeys.class.getName() + ".posts";
-    private static final String KEY = FormKeys.class.getName() + ".key";
+    private static final String POSTS = FormIdempotencyKeys.class.getName() + ".posts";
+    private static final String KEY = FormIdempotencyKeys.class.getName() + ".key";
     private static final StringKeyGenerator KEYS = new Base64StringKeyGenerator(Base64.getUrlEncoder(), 18);
 
     @Override

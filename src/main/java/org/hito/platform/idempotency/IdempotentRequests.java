@@ -21,9 +21,9 @@ import org.springframework.stereotype.Component;
  * request that waits holds no database connection.
  */
 @Component
-class KeyedRequests {
+class IdempotentRequests {
 
-    private static final Logger LOG = LoggerFactory.getLogger(KeyedRequests.class);
+    private static final Logger LOG = LoggerFactory.getLogger(IdempotentRequests.class);
     private static final Duration MAX_WAIT = Duration.ofMinutes(1);
 
     /** Another instance gets three seconds between its commit and storing its response. */
@@ -47,13 +47,13 @@ class KeyedRequests {
     private final IdempotencyKeys keys;
     private final Clock clock;
 
-    KeyedRequests(IdempotencyKeys keys, Clock clock) {
+    IdempotentRequests(IdempotencyKeys keys, Clock clock) {
         this.keys = keys;
         this.clock = clock;
     }
 
     /** Waits for running duplicates, and returns the response to replay. If there is none, the request runs. */
-    Optional<StoredResponse> begin(KeyedRequest request) {
+    Optional<StoredResponse> begin(IdempotentRequest request) {
         Running mine = new Running(request.attempt, new CountDownLatch(1));
         Running other;
         try {
@@ -70,7 +70,7 @@ class KeyedRequests {
     }
 
     /** Stores the response of a request that succeeded. */
-    void succeeded(KeyedRequest request, StoredResponse response) {
+    void succeeded(IdempotentRequest request, StoredResponse response) {
         request.finished = true;
         if (request.page && request.secretInput) {
             secretForms.put(request.attempt, new SecretForm(request.fingerprint, clock.instant()));
@@ -91,7 +91,7 @@ class KeyedRequests {
      *
      * @param rejected whether the handler rejected the request, so that anything it has committed is only a record of the attempt
      */
-    Optional<StoredResponse> failed(KeyedRequest request, boolean rejected) {
+    Optional<StoredResponse> failed(IdempotentRequest request, boolean rejected) {
         request.finished = true;
         if (!request.applied) {
             return earlierResponse(request);
@@ -103,7 +103,7 @@ class KeyedRequests {
     }
 
     /** Lets the next duplicate proceed. */
-    void end(KeyedRequest request) {
+    void end(IdempotentRequest request) {
         request.finished = true;
         Running mine = running.get(request.id);
         if (mine != null && mine.attempt.equals(request.attempt)) {
@@ -112,7 +112,7 @@ class KeyedRequests {
         }
     }
 
-    private Optional<StoredResponse> earlierResponse(KeyedRequest request) {
+    private Optional<StoredResponse> earlierResponse(IdempotentRequest request) {
         for (int polls = 0; ; polls++) {
             IdempotencyKeys.UsedKey used = keys.find(request.id).orElse(null);
             if (used == null) {
@@ -134,7 +134,7 @@ class KeyedRequests {
         }
     }
 
-    private boolean isSame(KeyedRequest request, IdempotencyKeys.UsedKey used) {
+    private boolean isSame(IdempotentRequest request, IdempotencyKeys.UsedKey used) {
         if (!used.target().equals(request.target)) {
             return false;
         }

@@ -9,7 +9,7 @@ import java.sql.SQLException;
  *
  * @param application the role that the application uses to read and write rows
  */
-public record OwnedDatabase(String url, String owner, String password, String application) {
+public record DatabaseOwnerCredentials(String url, String owner, String password, String application) {
 
     public Connection connect() throws SQLException {
         return DriverManager.getConnection(url, owner, password);

@@ -11,25 +11,25 @@ import java.util.Base64;
 import java.util.Properties;
 
 /** The passwords of the embedded server. They are generated once and stored in a file that only its owner can read. */
-record Passwords(String superuser, String owner, String application) {
+record EmbeddedDatabasePasswords(String superuser, String owner, String application) {
 
-    static Passwords random() {
+    static EmbeddedDatabasePasswords random() {
         SecureRandom random = new SecureRandom();
-        return new Passwords(randomPassword(random), randomPassword(random), randomPassword(random));
+        return new EmbeddedDatabasePasswords(randomPassword(random), randomPassword(random), randomPassword(random));
     }
 
-    static Passwords readOrCreate(Path file) throws IOException {
+    static EmbeddedDatabasePasswords readOrCreate(Path file) throws IOException {
         if (Files.exists(file)) {
             Properties stored = new Properties();
             try (Reader reader = Files.newBufferedReader(file)) {
                 stored.load(reader);
             }
-            return new Passwords(
+            return new EmbeddedDatabasePasswords(
                     stored.getProperty("superuser", ""),
                     stored.getProperty("owner", ""),
                     stored.getProperty("application", ""));
         }
-        Passwords made = random();
+        EmbeddedDatabasePasswords made = random();
         Path partial = file.resolveSibling(file.getFileName() + ".new");
         Files.deleteIfExists(partial);
         Files.createFile(partial, DataFolder.ownerOnly("rw-------"));

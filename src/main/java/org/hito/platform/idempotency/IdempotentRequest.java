@@ -8,9 +8,9 @@ import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.context.request.ServletRequestAttributes;
 
 /** The state of one POST that carries an idempotency key. Only the request's own thread uses it. */
-final class KeyedRequest {
+final class IdempotentRequest {
 
-    static final String ATTRIBUTE = KeyedRequest.class.getName();
+    static final String ATTRIBUTE = IdempotentRequest.class.getName();
 
     /** Distinguishes this request from others with the same key. */
     final UUID attempt = UUID.randomUUID();
@@ -45,7 +45,7 @@ final class KeyedRequest {
     /** Whether the outcome is settled. Later transactions, such as the log of a rejection, do not concern the key. */
     boolean finished;
 
-    KeyedRequest(String caller, String key, String path, String fingerprint, boolean page) {
+    IdempotentRequest(String caller, String key, String path, String fingerprint, boolean page) {
         this.id = Sha256.hex(caller + " " + key);
         this.target = Sha256.hex(path);
         this.fingerprint = fingerprint;
@@ -53,9 +53,9 @@ final class KeyedRequest {
     }
 
     /** The request of this thread, if it has a key and is not finished. */
-    static @Nullable KeyedRequest current() {
+    static @Nullable IdempotentRequest current() {
         return RequestContextHolder.getRequestAttributes() instanceof ServletRequestAttributes attributes
-                        && attributes.getRequest().getAttribute(ATTRIBUTE) instanceof KeyedRequest request
+                        && attributes.getRequest().getAttribute(ATTRIBUTE) instanceof IdempotentRequest request
                         && !request.finished
                 ? request
                 : null;

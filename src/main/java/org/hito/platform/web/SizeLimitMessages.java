@@ -17,14 +17,14 @@ import org.springframework.web.multipart.MaxUploadSizeExceededException;
  * Tomcat's limits as the same error.
  */
 @Component
-class RequestLimits {
+class SizeLimitMessages {
 
     private final DataSize maxRequest;
     private final DataSize maxFormText;
     private final int maxParameters;
     private final UploadLimits uploads;
 
-    RequestLimits(
+    SizeLimitMessages(
             @Value("${spring.servlet.multipart.max-request-size}") DataSize maxRequest,
             @Value("${server.tomcat.max-http-form-post-size:2MB}") DataSize maxFormText,
             @Value("${server.tomcat.max-parameter-count}") int maxParameters,

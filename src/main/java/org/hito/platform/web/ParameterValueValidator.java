@@ -19,7 +19,7 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
  * Camunda form have their own validation, which keeps what the user typed.
  */
 @Component
-class ParameterValues implements HandlerInterceptor, WebMvcConfigurer {
+class ParameterValueValidator implements HandlerInterceptor, WebMvcConfigurer {
 
     private static final String YEAR = "year";
     private static final Pattern INTEGER = Pattern.compile("[+-]?\\d+");

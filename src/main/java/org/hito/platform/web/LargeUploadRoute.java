@@ -6,4 +6,4 @@ package org.hito.platform.web;
  *
  * @param path a pattern such as {@code /initiatives/{id}/business-base}; it also covers the same path below {@code /api}
  */
-public record LargeUpload(String path) {}
+public record LargeUploadRoute(String path) {}
