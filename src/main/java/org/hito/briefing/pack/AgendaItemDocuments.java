@@ -28,7 +28,7 @@ import org.hito.platform.Ids;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.ProblemException;
-import org.hito.project.document.ReadSheet;
+import org.hito.project.document.ReadProjectSheet;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 import tools.jackson.core.JacksonException;
@@ -54,7 +54,7 @@ class AgendaItemDocuments {
     private final VisibleDossiers dossiers;
     private final DossierPdf dossierPdf;
     private final VisibleYears years;
-    private final ReadSheet sheets;
+    private final ReadProjectSheet sheets;
     private final ReadDocument evidence;
     private final PackPrinter printer;
     private final ItemTitles titles;
@@ -68,7 +68,7 @@ class AgendaItemDocuments {
             VisibleDossiers dossiers,
             DossierPdf dossierPdf,
             VisibleYears years,
-            ReadSheet sheets,
+            ReadProjectSheet sheets,
             ReadDocument evidence,
             PackPrinter printer,
             ItemTitles titles,
@@ -159,7 +159,7 @@ class AgendaItemDocuments {
                 : request.linked(Omission.CHANGED);
     }
 
-    private List<PackDocument> project(Request request, ReadSheet.Sheet sheet) throws IOException {
+    private List<PackDocument> project(Request request, ReadProjectSheet.Sheet sheet) throws IOException {
         if (!sheet.intact()) {
             return request.linked(Omission.CHANGED);
         }

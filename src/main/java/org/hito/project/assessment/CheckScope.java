@@ -53,11 +53,11 @@ public class CheckScope {
 
     /** Stores the director's answers, one for each flag in order. */
     @Transactional(propagation = Propagation.MANDATORY)
-    public void answer(UUID id, List<String> told) {
-        for (int position = 0; position < told.size(); position++) {
-            flags.answer(id, position, told.get(position));
+    public void answer(UUID id, List<String> givenAnswers) {
+        for (int position = 0; position < givenAnswers.size(); position++) {
+            flags.answer(id, position, givenAnswers.get(position));
         }
         auditLog.record(ProjectAuditWriter.of(projects.get(id), "project.flags-answered")
-                .with("answers", told));
+                .with("answers", givenAnswers));
     }
 }

@@ -25,7 +25,7 @@ public class GateFindings {
     private final Consultations consultations;
     private final People people;
     private final PromisedBaselines baselines;
-    private final ProjectTexts words;
+    private final ProjectTexts projectTexts;
 
     GateFindings(
             Projects projects,
@@ -34,14 +34,14 @@ public class GateFindings {
             Consultations consultations,
             People people,
             PromisedBaselines baselines,
-            ProjectTexts words) {
+            ProjectTexts projectTexts) {
         this.projects = projects;
         this.assessments = assessments;
         this.flags = flags;
         this.consultations = consultations;
         this.people = people;
         this.baselines = baselines;
-        this.words = words;
+        this.projectTexts = projectTexts;
     }
 
     public String of(UUID id) {
@@ -49,30 +49,30 @@ public class GateFindings {
         List<String> lines = new ArrayList<>();
         assessments.last(id).ifPresent(found -> {
             boolean met = found.mandatoryCriteriaMet() && !project.stopped();
-            lines.add(words.text(met ? "project.findings.met" : "project.findings.unmet"));
-            words.unmet(found).forEach(it -> lines.add("• " + it));
-            project.stops().forEach(it -> lines.add("• " + words.text("project.findings.stop", it.text())));
-            lines.add(words.text("project.findings.score", found.score()));
-            words.criteria(found)
+            lines.add(projectTexts.text(met ? "project.findings.met" : "project.findings.unmet"));
+            projectTexts.unmet(found).forEach(it -> lines.add("• " + it));
+            project.stops().forEach(it -> lines.add("• " + projectTexts.text("project.findings.stop", it.text())));
+            lines.add(projectTexts.text("project.findings.score", found.score()));
+            projectTexts.criteria(found)
                     .forEach(it -> lines.add("• "
-                            + words.text(
+                            + projectTexts.text(
                                     "project.findings.part", it.criterion(), it.rating(), it.points(), it.weight())));
         });
-        for (ProjectView.Flag flag : words.flags(flags.of(id))) {
+        for (ProjectView.Flag flag : projectTexts.flags(flags.of(id))) {
             lines.add("• " + flag.flag());
             if (flag.answer() != null) {
-                lines.add(words.text("project.findings.answer", flag.answer()));
+                lines.add(projectTexts.text("project.findings.answer", flag.answer()));
             }
         }
         if (project.gate() == Gate.G2) {
-            lines.add(words.text("project.findings.baselines"));
+            lines.add(projectTexts.text("project.findings.baselines"));
             baselines
                     .of(project)
                     .forEach(it -> lines.add(
-                            "• " + words.text("project.findings.baseline", it.indicator(), it.value(), it.source())));
+                            "• " + projectTexts.text("project.findings.baseline", it.indicator(), it.value(), it.source())));
             consultations.ofProject(id).stream().limit(1).forEach(it -> lines.addAll(advice(it)));
         }
-        lines.add(words.text(
+        lines.add(projectTexts.text(
                 "project.findings.money",
                 project.budget().released(),
                 project.budget().total()));
@@ -82,7 +82,7 @@ public class GateFindings {
     /** Lists each adviser's opinion, and the advisers who did not answer. */
     private List<String> advice(OpinionRequest heard) {
         List<String> lines = new ArrayList<>();
-        lines.add(words.text(
+        lines.add(projectTexts.text(
                 "project.findings.advice", heard.given(), heard.advisers().size()));
         for (Adviser adviser : heard.advisers()) {
             String name =
@@ -90,12 +90,12 @@ public class GateFindings {
             Adviser.Answer answer = adviser.given();
             lines.add("• "
                     + (answer == null
-                            ? words.text("project.findings.silent", name, adviser.institution())
-                            : words.text(
+                            ? projectTexts.text("project.findings.silent", name, adviser.institution())
+                            : projectTexts.text(
                                     "project.findings.opinion",
                                     name,
                                     adviser.institution(),
-                                    words.text("Opinion." + answer.opinion()),
+                                    projectTexts.text("Opinion." + answer.opinion()),
                                     answer.grounds())));
         }
         return lines;

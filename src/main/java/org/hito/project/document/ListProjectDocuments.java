@@ -25,24 +25,24 @@ public class ListProjectDocuments {
 
     private final ProjectAccess access;
     private final ProjectFiles files;
-    private final SheetContent content;
+    private final ProjectSheetContent content;
     private final Documents documents;
     private final People people;
-    private final ProjectTexts words;
+    private final ProjectTexts projectTexts;
 
     ListProjectDocuments(
             ProjectAccess access,
             ProjectFiles files,
-            SheetContent content,
+            ProjectSheetContent content,
             Documents documents,
             People people,
-            ProjectTexts words) {
+            ProjectTexts projectTexts) {
         this.access = access;
         this.files = files;
         this.content = content;
         this.documents = documents;
         this.people = people;
-        this.words = words;
+        this.projectTexts = projectTexts;
     }
 
     /** Oldest first. */
@@ -51,12 +51,12 @@ public class ListProjectDocuments {
         Project project = access.visible(id);
         boolean work = access.seesWork(project);
         List<ProjectSheet> shown = access.sheets(project);
-        List<ProjectDocument> papers = new ArrayList<>(named(files(project, shown)));
-        shown.forEach(it -> papers.add(new ProjectDocument(
+        List<ProjectDocument> projectDocuments = new ArrayList<>(named(files(project, shown)));
+        shown.forEach(it -> projectDocuments.add(new ProjectDocument(
                 ProjectDocument.Kind.SHEET,
                 "sheet-" + it.number(),
-                words.text("project.item.paper", project.reference(), it.number()),
-                words.text(
+                projectTexts.text("project.item.paper", project.reference(), it.number()),
+                projectTexts.text(
                         it.item() == null ? "project.document.advice" : "project.document.council",
                         it.gate().name()),
                 null,
@@ -66,19 +66,19 @@ public class ListProjectDocuments {
                 "/projects/" + id + "/sheets/" + it.number())));
         Instant ended = project.endedAt();
         if (work && project.status() == ProjectStatus.CLOSED && ended != null) {
-            papers.add(new ProjectDocument(
+            projectDocuments.add(new ProjectDocument(
                     ProjectDocument.Kind.REPORT,
                     "report",
-                    words.text("project.report"),
-                    words.text("project.document.report"),
+                    projectTexts.text("project.report"),
+                    projectTexts.text("project.document.report"),
                     null,
                     ended,
                     null,
                     null,
                     "/projects/" + id + "/report.pdf"));
         }
-        papers.sort(Comparator.comparing(ProjectDocument::at));
-        return List.copyOf(papers);
+        projectDocuments.sort(Comparator.comparing(ProjectDocument::at));
+        return List.copyOf(projectDocuments);
     }
 
     private List<ProjectFiles.AttachedFile> files(Project project, List<ProjectSheet> shown) {
@@ -91,7 +91,7 @@ public class ListProjectDocuments {
     private List<ProjectFiles.AttachedFile> submittedFiles(Project project, List<ProjectSheet> shown) {
         Map<String, String> uses = shown.stream()
                 .flatMap(it -> content.files(it).stream())
-                .collect(Collectors.toMap(it -> it.id().toString(), SheetFile::use, (one, same) -> one));
+                .collect(Collectors.toMap(it -> it.id().toString(), ProjectSheetFile::use, (one, same) -> one));
         return documents.views(project.initiative(), uses.keySet()).stream()
                 .map(it -> new ProjectFiles.AttachedFile(
                         it, Objects.requireNonNull(uses.get(it.id().toString()))))

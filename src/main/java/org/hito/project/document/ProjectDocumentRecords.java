@@ -83,9 +83,9 @@ class ProjectDocumentRecords implements RecordDeclaration {
                 .map(it -> it.item() == null
                         ? Map.entry("request", String.valueOf(it.request()))
                         : Map.entry("item", it.item().toString()))
-                .map(asked -> new DisplayedRecords(
-                        AuditStream.initiative(project.initiative()), Set.of("dossier"), it -> asked.getValue()
-                                .equals(it.ids().get(asked.getKey()))));
+                .map(entry -> new DisplayedRecords(
+                        AuditStream.initiative(project.initiative()), Set.of("dossier"), it -> entry.getValue()
+                                .equals(it.ids().get(entry.getKey()))));
     }
 
     private DisplayedRecords files(Project project) {

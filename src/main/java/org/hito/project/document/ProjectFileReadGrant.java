@@ -25,7 +25,7 @@ class ProjectFileReadGrant implements ReadGrant {
     private final Projects projects;
     private final ProjectFiles files;
     private final ProjectSheets sheets;
-    private final SheetContent content;
+    private final ProjectSheetContent content;
     private final WorkingGroups groups;
     private final InitiativeAccess access;
     private final RoundAccess rounds;
@@ -35,7 +35,7 @@ class ProjectFileReadGrant implements ReadGrant {
             Projects projects,
             ProjectFiles files,
             ProjectSheets sheets,
-            SheetContent content,
+            ProjectSheetContent content,
             WorkingGroups groups,
             InitiativeAccess access,
             RoundAccess rounds,

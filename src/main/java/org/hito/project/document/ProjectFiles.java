@@ -35,7 +35,7 @@ class ProjectFiles {
     private final Spendings spendings;
     private final Contributions contributions;
     private final Documents documents;
-    private final ProjectTexts words;
+    private final ProjectTexts projectTexts;
 
     ProjectFiles(
             FormEntries entries,
@@ -44,14 +44,14 @@ class ProjectFiles {
             Spendings spendings,
             Contributions contributions,
             Documents documents,
-            ProjectTexts words) {
+            ProjectTexts projectTexts) {
         this.entries = entries;
         this.forms = forms;
         this.texts = texts;
         this.spendings = spendings;
         this.contributions = contributions;
         this.documents = documents;
-        this.words = words;
+        this.projectTexts = projectTexts;
     }
 
     /** Returns the ids of the files, including withdrawn ones. */
@@ -62,7 +62,7 @@ class ProjectFiles {
     private Map<String, String> uses(Project project) {
         Map<String, String> uses = ofFormsAndPledges(project);
         spendings.all(project.id()).forEach(it -> it.evidence()
-                .forEach(file -> uses.putIfAbsent(file, words.text("project.document.spent", it.concept()))));
+                .forEach(file -> uses.putIfAbsent(file, projectTexts.text("project.document.spent", it.concept()))));
         contributions.ofProject(project.id()).forEach(given -> contributions
                 .movements(given.id())
                 .forEach(it -> it.evidence().forEach(file -> uses.putIfAbsent(file, use(given)))));
@@ -78,7 +78,7 @@ class ProjectFiles {
     }
 
     private String use(Contribution given) {
-        return words.text("project.document.given", given.contributor());
+        return projectTexts.text("project.document.given", given.contributor());
     }
 
     /** Returns the files in the order in which they were first attached. */

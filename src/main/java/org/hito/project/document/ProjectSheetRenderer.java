@@ -10,9 +10,9 @@ import org.springframework.stereotype.Component;
 class ProjectSheetRenderer implements FrozenDocumentRenderer {
 
     private final ProjectSheets sheets;
-    private final SheetContent content;
+    private final ProjectSheetContent content;
 
-    ProjectSheetRenderer(ProjectSheets sheets, SheetContent content) {
+    ProjectSheetRenderer(ProjectSheets sheets, ProjectSheetContent content) {
         this.sheets = sheets;
         this.content = content;
     }

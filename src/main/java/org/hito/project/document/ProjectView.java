@@ -25,7 +25,7 @@ import org.hito.project.register.ProjectStage;
 import org.hito.project.register.ProjectStatus;
 import org.hito.project.register.ProjectSummary.Money;
 import org.hito.project.register.PromisedContribution;
-import org.hito.project.register.Stop;
+import org.hito.project.register.SpendingStop;
 import org.hito.workflow.task.DoneStep;
 import org.jspecify.annotations.Nullable;
 
@@ -64,7 +64,7 @@ public record ProjectView(
         boolean macro,
         boolean frozen,
         @Nullable String frozenBy,
-        List<Stop> stops,
+        List<SpendingStop> stops,
         boolean again,
         @Nullable LocalDate heldUntil,
         String director,

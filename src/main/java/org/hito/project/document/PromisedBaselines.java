@@ -16,12 +16,12 @@ import org.springframework.stereotype.Component;
 public class PromisedBaselines {
 
     private final StartingPoints points;
-    private final ProjectTexts words;
+    private final ProjectTexts projectTexts;
     private final CommunityCalendar calendar;
 
-    PromisedBaselines(StartingPoints points, ProjectTexts words, CommunityCalendar calendar) {
+    PromisedBaselines(StartingPoints points, ProjectTexts projectTexts, CommunityCalendar calendar) {
         this.points = points;
-        this.words = words;
+        this.projectTexts = projectTexts;
         this.calendar = calendar;
     }
 
@@ -42,7 +42,7 @@ public class PromisedBaselines {
                         it.indicator(),
                         it.baseline(),
                         calendar.today(),
-                        words.text("project.baseline.source", project.reference())))
+                        projectTexts.text("project.baseline.source", project.reference())))
                 .toList();
     }
 }

@@ -53,7 +53,7 @@ public class ReadProject {
     private final People people;
     private final ProjectAuthorship makers;
     private final GateDeciderViews gateDeciderViews;
-    private final ProjectTexts words;
+    private final ProjectTexts projectTexts;
     private final JsonMapper json;
     private final StepAnswers answers;
 
@@ -71,7 +71,7 @@ public class ReadProject {
             People people,
             ProjectAuthorship makers,
             GateDeciderViews gateDeciderViews,
-            ProjectTexts words,
+            ProjectTexts projectTexts,
             JsonMapper json,
             StepAnswers answers) {
         this.access = access;
@@ -87,7 +87,7 @@ public class ReadProject {
         this.people = people;
         this.makers = makers;
         this.gateDeciderViews = gateDeciderViews;
-        this.words = words;
+        this.projectTexts = projectTexts;
         this.json = json;
         this.answers = answers;
     }
@@ -106,7 +106,7 @@ public class ReadProject {
         }
         List<ProjectSheet> sheets = access.sheets(project);
         String latest = sheets.get(sheets.size() - 1).content();
-        return CouncilView.of(live, json.readValue(latest, ProjectView.class), sheets);
+        return CouncilProjectView.of(live, json.readValue(latest, ProjectView.class), sheets);
     }
 
     /** Builds the view for a project sheet, which is the same for every reader. */
@@ -165,10 +165,10 @@ public class ReadProject {
                 latestAnswer(submitted, "formulate-project", "objective"),
                 latestAnswer(submitted, "screen-project", "findings"),
                 latestAnswer(submitted, "report-results", "lessons"),
-                found.map(it -> words.unmet(it)).orElse(List.of()),
+                found.map(it -> projectTexts.unmet(it)).orElse(List.of()),
                 found.map(Assessment::score).orElse(null),
-                found.map(words::criteria).orElse(List.of()),
-                words.flags(flags.of(project.id())),
+                found.map(projectTexts::criteria).orElse(List.of()),
+                projectTexts.flags(flags.of(project.id())),
                 project.budget().parts(),
                 project.results(),
                 project.deliverables(),
@@ -217,7 +217,7 @@ public class ReadProject {
         return new ProjectView.Decision(
                 it.gate(),
                 it.outcome(),
-                words.grounds(it),
+                projectTexts.grounds(it),
                 it.heldUntil(),
                 it.decidedBy() == null ? null : deciderName(it.decidedBy(), it.at(), project, known, standIns),
                 it.rule(),
@@ -232,7 +232,7 @@ public class ReadProject {
     private String deciderName(
             UUID by, Instant at, Project project, Map<UUID, PersonView> known, List<DirectorChange> standIns) {
         return DirectorChanges.actedFor(standIns, project.initiative(), by, at)
-                .map(director -> words.text("initiative.acted-for", name(known, by), name(known, director)))
+                .map(director -> projectTexts.text("initiative.acted-for", name(known, by), name(known, director)))
                 .orElse(name(known, by));
     }
 

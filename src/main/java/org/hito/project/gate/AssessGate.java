@@ -53,11 +53,11 @@ public class AssessGate {
         Project project = projects.get(id);
         var evaluation =
                 decisions.evaluate(processDefinitionId, GateCriteria.DECISION, GateCriteria.inputs(project.gate()));
-        Map<String, String> told = answers.of(id);
+        Map<String, String> gateAnswers = answers.of(id);
         Assessment found = GateCriteria.assess(
                 project.gate(),
-                MandatoryGateCriteria.unmet(project, told, funding.hasFirmContribution(project)),
-                told,
+                MandatoryGateCriteria.unmet(project, gateAnswers, funding.hasFirmContribution(project)),
+                gateAnswers,
                 evaluation);
         Assessments.StoredAssessment storedAssessment = assessments.store(id, found);
         auditLog.record(ProjectAuditWriter.of(project, "project.gate-assessed")

@@ -11,9 +11,9 @@ import org.hito.council.body.Bodies;
 import org.hito.council.item.ItemDocument;
 import org.hito.initiative.Initiative;
 import org.hito.platform.WorkingDays;
-import org.hito.project.document.SheetContent;
-import org.hito.project.document.SheetDraft;
-import org.hito.project.document.SheetText;
+import org.hito.project.document.ProjectSheetContent;
+import org.hito.project.document.ProjectSheetDraft;
+import org.hito.project.document.ProjectSheetText;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectSheets;
 import org.springframework.stereotype.Component;
@@ -24,18 +24,18 @@ import org.springframework.transaction.annotation.Transactional;
 @Component
 class ConsultAdvisersOnProject {
 
-    private final SheetContent content;
+    private final ProjectSheetContent content;
     private final ProjectSheets sheets;
-    private final SheetText text;
+    private final ProjectSheetText text;
     private final Bodies bodies;
     private final AskAdvisers askAdvisers;
     private final WorkingDays days;
     private final Clock clock;
 
     ConsultAdvisersOnProject(
-            SheetContent content,
+            ProjectSheetContent content,
             ProjectSheets sheets,
-            SheetText text,
+            ProjectSheetText text,
             Bodies bodies,
             AskAdvisers askAdvisers,
             WorkingDays days,
@@ -57,7 +57,7 @@ class ConsultAdvisersOnProject {
             return Optional.empty();
         }
         Instant now = clock.instant();
-        SheetDraft draft = SheetDraft.of(project, sheets.of(project.id()).size() + 1, content.of(project));
+        ProjectSheetDraft draft = ProjectSheetDraft.of(project, sheets.of(project.id()).size() + 1, content.of(project));
         Optional<UUID> request = askAdvisers.execute(new AdviceQuestion(
                 body,
                 initiative.id(),

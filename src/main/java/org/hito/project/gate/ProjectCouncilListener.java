@@ -17,7 +17,7 @@ import org.hito.project.register.ProjectAuditWriter;
 import org.hito.project.register.ProjectModels;
 import org.hito.project.register.ProjectSheets;
 import org.hito.project.register.Projects;
-import org.hito.project.register.Stop;
+import org.hito.project.register.SpendingStop;
 import org.hito.workflow.engine.Processes;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
@@ -99,7 +99,7 @@ class ProjectCouncilListener {
     public void on(ConditionLapsed event) {
         sheets.ofItem(event.item()).ifPresent(sheet -> {
             projects.changeEvenIfInactive(sheet.project(), project -> {
-                project.stop(new Stop(event.condition(), event.text()));
+                project.stop(new SpendingStop(event.condition(), event.text()));
                 return record(project, "project.money-stopped", event.condition(), event.text());
             });
             sendGateMessage("project.money-stopped", sheet.project());

@@ -174,7 +174,7 @@ class ProjectContributionRules implements FundedProjects {
     @Override
     public Permission mayWithdraw(Contribution it) {
         Project project = projects.get(Objects.requireNonNull(it.project()));
-        boolean asked = project.gate().ordinal() > Gate.G2.ordinal()
+        boolean required = project.gate().ordinal() > Gate.G2.ordinal()
                 || assessments
                         .last(project.id())
                         .filter(last -> last.gate() == Gate.G2 && project.gate() == Gate.G2)
@@ -184,7 +184,7 @@ class ProjectContributionRules implements FundedProjects {
                         .noneMatch(other -> other.ofFirm() && !other.id().equals(it.id()));
         return Permission.granted()
                 .unless(
-                        project.running() && asked && last,
+                        project.running() && required && last,
                         () -> new StateConflict("problem.contribution-of-firm-needed", project.name()));
     }
 

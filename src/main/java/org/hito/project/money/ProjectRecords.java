@@ -526,18 +526,18 @@ class ProjectRecords implements RecordDeclaration {
                         .since("documents", "recordedAt", "contractNumber", "invoiceNumber", "budgetLine"));
     }
 
-    private Rows sheets(String told, String which) {
-        return of("SELECT s.project, p.initiative, " + OTHER_NUMBER + told
+    private Rows sheets(String columns, String which) {
+        return of("SELECT s.project, p.initiative, " + OTHER_NUMBER + columns
                 + " FROM project_sheet s JOIN project p ON p.id = s.project WHERE " + which);
     }
 
     /** The two kinds of audit entry use different field names for the same values. */
-    private Rows spendings(String which, String told) {
+    private Rows spendings(String which, String columns) {
         return of(
                 "SELECT s.project, s.contribution, s.payee, s.concept, s.evidence AS \"documents:json\", p.initiative,"
                         + " s.contract_number AS \"contractNumber\", s.invoice_number AS \"invoiceNumber\", s.budget_line AS \"budgetLine\","
                         + " s.recorded_at AS \"recordedAt\", s.recorded_by AS actor, "
-                        + told
+                        + columns
                         + " FROM project_spending s JOIN project p ON p.id = s.project WHERE s." + which
                         + " ORDER BY s.recorded_at, s.id");
     }

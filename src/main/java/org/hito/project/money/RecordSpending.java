@@ -43,7 +43,7 @@ public class RecordSpending implements FormCommand<Project, Spending>, SubjectLo
     private final ReleasedMoney money;
     private final ExpenseRules rules;
     private final ClosedYearGuard changes;
-    private final RejectedMovementLogger refusals;
+    private final RejectedMovementLogger rejectionLogger;
     private final ProjectExpenses expenses;
     private final CurrentUser currentUser;
     private final Clock clock;
@@ -55,7 +55,7 @@ public class RecordSpending implements FormCommand<Project, Spending>, SubjectLo
             ReleasedMoney money,
             ExpenseRules rules,
             ClosedYearGuard changes,
-            RejectedMovementLogger refusals,
+            RejectedMovementLogger rejectionLogger,
             ProjectExpenses expenses,
             CurrentUser currentUser,
             Clock clock) {
@@ -65,7 +65,7 @@ public class RecordSpending implements FormCommand<Project, Spending>, SubjectLo
         this.money = money;
         this.rules = rules;
         this.changes = changes;
-        this.refusals = refusals;
+        this.rejectionLogger = rejectionLogger;
         this.expenses = expenses;
         this.currentUser = currentUser;
         this.clock = clock;
@@ -111,7 +111,7 @@ public class RecordSpending implements FormCommand<Project, Spending>, SubjectLo
 
     @Override
     public Spending execute(Project project, FormInput input) {
-        return refusals.runAndLogRejection(
+        return rejectionLogger.runAndLogRejection(
                 () -> spend(project.id(), input),
                 input.raw(),
                 () -> ProjectAuditWriter.of(project, "project.spending-refused"));

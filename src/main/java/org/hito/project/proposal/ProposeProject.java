@@ -47,13 +47,13 @@ class ProposeProject {
 
     /** @param data the submitted form data, which is stored as a record */
     @Transactional(propagation = Propagation.MANDATORY)
-    Project execute(Proposal proposal, Map<String, String> told, DeployedForm form, ObjectNode data) {
+    Project execute(Proposal proposal, Map<String, String> gateAnswers, DeployedForm form, ObjectNode data) {
         UUID group = proposal.workingGroup();
         if (group != null && !groups.locked(group).open()) {
             throw new StateConflict("problem.group-closed");
         }
         Project project = projects.add(proposal, currentUser.person());
-        answers.put(project.id(), told);
+        answers.put(project.id(), gateAnswers);
         auditLog.record(ProjectAuditWriter.idea(project, ProjectAuditWriter.budgeted(project, "project.proposed"))
                 .with("answers", answers.of(project.id()))
                 .with("reference", project.reference())

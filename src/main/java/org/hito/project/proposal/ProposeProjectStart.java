@@ -51,7 +51,7 @@ public class ProposeProjectStart
     private final JsonMapper json;
     private final Initiatives initiatives;
     private final InitiativeAccess initiativeAccess;
-    private final ProposalFlashMessage notice;
+    private final ProposalFlashMessage flashMessage;
     private final ReadProject read;
 
     ProposeProjectStart(
@@ -61,7 +61,7 @@ public class ProposeProjectStart
             JsonMapper json,
             Initiatives initiatives,
             InitiativeAccess initiativeAccess,
-            ProposalFlashMessage notice,
+            ProposalFlashMessage flashMessage,
             ReadProject read) {
         this.proposeProject = proposeProject;
         this.access = access;
@@ -69,7 +69,7 @@ public class ProposeProjectStart
         this.json = json;
         this.initiatives = initiatives;
         this.initiativeAccess = initiativeAccess;
-        this.notice = notice;
+        this.flashMessage = flashMessage;
         this.read = read;
     }
 
@@ -154,7 +154,7 @@ public class ProposeProjectStart
 
     @Override
     public Redirect redirect(Initiative initiative, Project project, Redirect standard) {
-        return standard.to("/projects/" + project.id()).notice(notice.of(project));
+        return standard.to("/projects/" + project.id()).notice(flashMessage.of(project));
     }
 
     @Override

@@ -10,9 +10,9 @@ import org.springframework.stereotype.Component;
 @Component
 public class MacroProjects {
 
-    private final MacroAmount amount;
+    private final MacroProjectThresholdSetting amount;
 
-    MacroProjects(MacroAmount amount) {
+    MacroProjects(MacroProjectThresholdSetting amount) {
         this.amount = amount;
     }
 

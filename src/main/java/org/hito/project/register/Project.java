@@ -64,7 +64,7 @@ public class Project {
     private List<PromisedContribution> contributions;
 
     @MappedCollection(idColumn = "project", keyColumn = "position")
-    private List<Stop> stops;
+    private List<SpendingStop> stops;
 
     @Version
     private @Nullable Integer version;
@@ -85,7 +85,7 @@ public class Project {
             List<Deliverable> deliverables,
             List<Partner> partners,
             List<PromisedContribution> contributions,
-            List<Stop> stops,
+            List<SpendingStop> stops,
             @Nullable Integer version) {
         this.id = id;
         this.reference = reference;
@@ -294,7 +294,7 @@ public class Project {
      * Freezes the money because a condition of the approval lapsed. Nothing is spent or released until the condition is met
      * or waived, or the council approves the project again.
      */
-    public void stop(Stop lapsed) {
+    public void stop(SpendingStop lapsed) {
         stops = Stream.concat(stops.stream(), Stream.of(lapsed)).toList();
     }
 
@@ -387,7 +387,7 @@ public class Project {
         return !stops.isEmpty();
     }
 
-    public List<Stop> stops() {
+    public List<SpendingStop> stops() {
         return stops;
     }
 

@@ -63,7 +63,7 @@ class ProjectAggregateReader {
             List<Deliverable> deliverables,
             List<Partner> partners,
             List<PromisedContribution> contributions,
-            List<Stop> stops,
+            List<SpendingStop> stops,
             Integer version) {}
 
     List<Project> all(Collection<UUID> ids) {

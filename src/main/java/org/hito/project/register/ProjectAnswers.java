@@ -19,7 +19,7 @@ public class ProjectAnswers {
     }
 
     @Transactional(propagation = Propagation.MANDATORY)
-    public void put(UUID project, Map<String, String> told) {
+    public void put(UUID project, Map<String, String> answers) {
         jdbc.sql(
                         """
                         INSERT INTO project_answer (project, key, value)
@@ -28,8 +28,8 @@ public class ProjectAnswers {
                         """)
                 .params(
                         project,
-                        told.keySet().toArray(String[]::new),
-                        told.values().toArray(String[]::new))
+                        answers.keySet().toArray(String[]::new),
+                        answers.values().toArray(String[]::new))
                 .update();
     }
 

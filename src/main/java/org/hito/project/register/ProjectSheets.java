@@ -111,10 +111,10 @@ public class ProjectSheets implements FrozenDocuments, FrozenFileReferences {
                     .param(bodies.toArray(UUID[]::new))
                     .query(row -> {
                         UUID item = row.getObject("item", UUID.class);
-                        Set<UUID> asked =
+                        Set<UUID> itemIds =
                                 items.computeIfAbsent(row.getObject("project", UUID.class), project -> new HashSet<>());
                         if (item != null) {
-                            asked.add(item);
+                            itemIds.add(item);
                         }
                     });
         }

@@ -20,15 +20,15 @@ public class SeparationOfDuties {
         ROLE("administrators and auditors decide nothing"),
         OFF("gates are not by two; set hito.projects.gates-by-two=true, or change it on the page of the community");
 
-        private final String words;
+        private final String messageKey;
 
-        DeciderProblem(String words) {
-            this.words = words;
+        DeciderProblem(String messageKey) {
+            this.messageKey = messageKey;
         }
 
         /** The explanation for the application log. */
         public String words() {
-            return words;
+            return messageKey;
         }
     }
 

@@ -59,19 +59,19 @@ public class WorkOnProject {
     }
 
     @Transactional(propagation = Propagation.MANDATORY)
-    public void progress(UUID id, List<Progress> told) {
-        done(id, "project.progress-reported", it -> it.progress(told));
+    public void progress(UUID id, List<Progress> reported) {
+        done(id, "project.progress-reported", it -> it.progress(reported));
     }
 
     @Transactional(propagation = Propagation.MANDATORY)
-    public void measure(UUID id, List<Measured> told) {
-        done(id, "project.results-reported", it -> it.measure(told));
+    public void measure(UUID id, List<Measured> reported) {
+        done(id, "project.results-reported", it -> it.measure(reported));
     }
 
     /** Stores the answers about criteria and scope, by form field key. */
     @Transactional(propagation = Propagation.MANDATORY)
-    public void storeAnswers(UUID id, Map<String, String> told) {
-        answers.put(id, told);
+    public void storeAnswers(UUID id, Map<String, String> reported) {
+        answers.put(id, reported);
     }
 
     private void done(UUID id, String event, Consumer<Project> change) {

@@ -111,8 +111,8 @@ class ProjectTest {
         decided(project, GateOutcome.GO, GateOutcome.GO);
         formulated(project, 1);
         decided(project, GateOutcome.GO);
-        Stop first = new Stop(UUID.randomUUID(), "Firmar");
-        Stop second = new Stop(UUID.randomUUID(), "Publicar");
+        SpendingStop first = new SpendingStop(UUID.randomUUID(), "Firmar");
+        SpendingStop second = new SpendingStop(UUID.randomUUID(), "Publicar");
         project.stop(first);
         project.stop(second);
         assertThat(project.frozen()).isTrue();

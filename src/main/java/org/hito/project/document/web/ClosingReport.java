@@ -78,14 +78,14 @@ class ClosingReport {
         }
         Instant closed = Objects.requireNonNull(project.endedAt());
         Locale language = LocaleContextHolder.getLocale();
-        Optional<FormEntry> told = entries.newestAbout(id.toString(), RESULTS);
+        Optional<FormEntry> resultsEntry = entries.newestAbout(id.toString(), RESULTS);
         Map<String, Object> values = new LinkedHashMap<>();
         values.put("language", language.getLanguage());
         values.put("project", project);
         values.put("warned", !differences.on("/projects/" + id).isEmpty());
         values.put("closed", message("project.report.closed", dateFormatter.day(closed), deciders(project)));
-        values.put("lessons", text(told, "lessons"));
-        values.put("continuation", text(told, "continuation"));
+        values.put("lessons", text(resultsEntry, "lessons"));
+        values.put("continuation", text(resultsEntry, "continuation"));
         values.put("results", project.results().stream().map(this::line).toList());
         values.put("money", money(project));
         values.put(
@@ -97,8 +97,8 @@ class ClosingReport {
                                 Objects.requireNonNullElse(it.deviation(), "")))
                         .toList());
         values.put("decisions", project.decisions().stream().map(this::decision).toList());
-        UUID paper = UUID.nameUUIDFromBytes((id + language.getLanguage()).getBytes(StandardCharsets.UTF_8));
-        return printer.print(new PdfSheet("project/report-paper", values, language, paper, closed));
+        UUID documentId = UUID.nameUUIDFromBytes((id + language.getLanguage()).getBytes(StandardCharsets.UTF_8));
+        return printer.print(new PdfSheet("project/report-paper", values, language, documentId, closed));
     }
 
     private static String deciders(ProjectView project) {
@@ -109,8 +109,8 @@ class ClosingReport {
         return people.isEmpty() ? project.director() : people;
     }
 
-    private static String text(Optional<FormEntry> told, String key) {
-        return told.map(it -> it.data().path(key).asString("")).orElse("");
+    private static String text(Optional<FormEntry> resultsEntry, String key) {
+        return resultsEntry.map(it -> it.data().path(key).asString("")).orElse("");
     }
 
     private Line line(ExpectedResult it) {

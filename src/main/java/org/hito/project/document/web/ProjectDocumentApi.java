@@ -16,10 +16,10 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class ProjectDocumentApi {
 
-    private final ListProjectDocuments papers;
+    private final ListProjectDocuments listDocuments;
 
-    ProjectDocumentApi(ListProjectDocuments papers) {
-        this.papers = papers;
+    ProjectDocumentApi(ListProjectDocuments listDocuments) {
+        this.listDocuments = listDocuments;
     }
 
     @GetMapping("/api/projects/{id}/documents")
@@ -29,6 +29,6 @@ class ProjectDocumentApi {
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {
         return PageOf.of(
-                papers.of(Ids.of(id, "problem.project-not-found")), after, PageLimit.of(limit), ProjectDocument::id);
+                listDocuments.of(Ids.of(id, "problem.project-not-found")), after, PageLimit.of(limit), ProjectDocument::id);
     }
 }

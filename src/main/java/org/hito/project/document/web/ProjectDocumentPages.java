@@ -20,13 +20,13 @@ class ProjectDocumentPages {
 
     private final ProjectAccess access;
     private final ReadProject read;
-    private final ListProjectDocuments papers;
+    private final ListProjectDocuments listDocuments;
     private final Lists lists;
 
-    ProjectDocumentPages(ProjectAccess access, ReadProject read, ListProjectDocuments papers, Lists lists) {
+    ProjectDocumentPages(ProjectAccess access, ReadProject read, ListProjectDocuments listDocuments, Lists lists) {
         this.access = access;
         this.read = read;
-        this.papers = papers;
+        this.listDocuments = listDocuments;
         this.lists = lists;
     }
 
@@ -35,7 +35,7 @@ class ProjectDocumentPages {
         Project project = access.visible(Ids.of(id, "problem.project-not-found"));
         model.addAttribute("project", read.view(project));
         model.addAttribute("seesWork", access.seesWork(project));
-        RecordList<ProjectDocument> list = lists.of("documents", papers.of(project.id()));
+        RecordList<ProjectDocument> list = lists.of("documents", listDocuments.of(project.id()));
         list.text("name", ProjectDocument::name)
                 .searched()
                 .link(ProjectDocument::href)

@@ -3,7 +3,7 @@ package org.hito.project.gate.process;
 import java.util.Objects;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.delegate.JavaDelegate;
-import org.hito.project.gate.AskDecider;
+import org.hito.project.gate.RouteToGateDecider;
 import org.hito.project.register.process.ProjectKey;
 import org.springframework.stereotype.Component;
 
@@ -14,15 +14,15 @@ import org.springframework.stereotype.Component;
 @Component
 class AskDeciderDelegate implements JavaDelegate {
 
-    private final AskDecider askDecider;
+    private final RouteToGateDecider routeToGateDecider;
 
-    AskDeciderDelegate(AskDecider askDecider) {
-        this.askDecider = askDecider;
+    AskDeciderDelegate(RouteToGateDecider routeToGateDecider) {
+        this.routeToGateDecider = routeToGateDecider;
     }
 
     @Override
     public void execute(DelegateExecution execution) {
-        AskDecider.Routing routing = askDecider.execute(ProjectKey.of(execution));
+        RouteToGateDecider.Routing routing = routeToGateDecider.execute(ProjectKey.of(execution));
         execution.setVariable("decider", routing.decider().name());
         execution.setVariable("itemId", Objects.toString(routing.item(), null));
         execution.setVariable("opinionRequestId", Objects.toString(routing.request(), null));

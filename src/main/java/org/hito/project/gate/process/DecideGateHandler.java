@@ -6,7 +6,7 @@ import org.springframework.stereotype.Component;
 @Component
 class DecideGateHandler extends GateHandler<DecideGateForm> {
 
-    DecideGateHandler(GateFormSupport desk) {
-        super(desk);
+    DecideGateHandler(GateFormSupport formSupport) {
+        super(formSupport);
     }
 }

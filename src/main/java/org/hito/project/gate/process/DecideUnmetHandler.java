@@ -6,7 +6,7 @@ import org.springframework.stereotype.Component;
 @Component
 class DecideUnmetHandler extends GateHandler<DecideUnmetForm> {
 
-    DecideUnmetHandler(GateFormSupport desk) {
-        super(desk);
+    DecideUnmetHandler(GateFormSupport formSupport) {
+        super(formSupport);
     }
 }

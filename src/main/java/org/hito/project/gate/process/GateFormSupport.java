@@ -58,9 +58,9 @@ class GateFormSupport {
     }
 
     FormPrefill prefill(TaskFacts task) {
-        String words = releaseBlockedReason(task).map(it -> it + "\n\n").orElse("") + findings.of(ProjectKey.of(task));
+        String text = releaseBlockedReason(task).map(it -> it + "\n\n").orElse("") + findings.of(ProjectKey.of(task));
         return FormPrefill.of(
-                json.createObjectNode().put("findings", words.substring(0, Math.min(words.length(), LONGEST))));
+                json.createObjectNode().put("findings", text.substring(0, Math.min(text.length(), LONGEST))));
     }
 
     /** Names the stage, and labels the option to cancel. Older copies of the form call it "Terminar", which reads as "finish". */

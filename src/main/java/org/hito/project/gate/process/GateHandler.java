@@ -14,10 +14,10 @@ import org.hito.workflow.task.TaskFacts;
 @Irreversible(value = "confirm.cancel-project", field = "decision", option = "KILL")
 abstract class GateHandler<F extends GateForm> implements FormHandler<F> {
 
-    private final GateFormSupport desk;
+    private final GateFormSupport formSupport;
 
-    GateHandler(GateFormSupport desk) {
-        this.desk = desk;
+    GateHandler(GateFormSupport formSupport) {
+        this.formSupport = formSupport;
     }
 
     @Override
@@ -33,21 +33,21 @@ abstract class GateHandler<F extends GateForm> implements FormHandler<F> {
 
     @Override
     public FormPrefill prefill(TaskFacts task) {
-        return desk.prefill(task);
+        return formSupport.prefill(task);
     }
 
     @Override
     public FormSchema offered(TaskFacts task, FormSchema form) {
-        return desk.labelled(task, form);
+        return formSupport.labelled(task, form);
     }
 
     @Override
     public List<FieldError> between(TaskFacts task, Answers answers) {
-        return desk.check(task, answers);
+        return formSupport.check(task, answers);
     }
 
     @Override
     public Map<String, Object> submitted(TaskFacts task, F form) {
-        return desk.submit(task, form.decision(), form.until(), form.grounds());
+        return formSupport.submit(task, form.decision(), form.until(), form.grounds());
     }
 }

@@ -28,19 +28,19 @@ class ProjectAside implements TaskAside {
     private final Projects projects;
     private final GateDecisions decisions;
     private final GateDeciders deciders;
-    private final ProjectTexts words;
+    private final ProjectTexts projectTexts;
     private final MessageSource messages;
 
     ProjectAside(
             Projects projects,
             GateDecisions decisions,
             GateDeciders deciders,
-            ProjectTexts words,
+            ProjectTexts projectTexts,
             MessageSource messages) {
         this.projects = projects;
         this.decisions = decisions;
         this.deciders = deciders;
-        this.words = words;
+        this.projectTexts = projectTexts;
         this.messages = messages;
     }
 
@@ -53,7 +53,7 @@ class ProjectAside implements TaskAside {
         List<Line> decided = decisions.of(project.id()).stream()
                 .map(it -> new Line(
                         text("Gate." + it.gate()) + ": " + text("GateOutcome." + it.outcome()),
-                        words.grounds(it),
+                        projectTexts.grounds(it),
                         null))
                 .toList();
         List<Line> about = new ArrayList<>();

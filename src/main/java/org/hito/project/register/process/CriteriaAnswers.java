@@ -12,13 +12,13 @@ public final class CriteriaAnswers {
 
     /** @param apart the fields to leave out, because they are not such answers */
     public static Map<String, String> of(Record form, String... apart) {
-        Map<String, String> told = new HashMap<>();
+        Map<String, String> answers = new HashMap<>();
         for (RecordComponent part : form.getClass().getRecordComponents()) {
             if (!List.of(apart).contains(part.getName())) {
-                told.put(part.getName(), String.valueOf(value(form, part)));
+                answers.put(part.getName(), String.valueOf(value(form, part)));
             }
         }
-        return told;
+        return answers;
     }
 
     private static Object value(Record form, RecordComponent part) {

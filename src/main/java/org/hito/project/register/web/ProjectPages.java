@@ -83,8 +83,8 @@ class ProjectPages {
         return "project/of-initiative";
     }
 
-    private void show(ProjectQuery asked, @Nullable String after, Model model) {
-        Optional<ProjectFilter> filter = asked.filter();
+    private void show(ProjectQuery query, @Nullable String after, Model model) {
+        Optional<ProjectFilter> filter = query.filter();
         boolean oneStage = filter.map(ProjectFilter::stage).isPresent();
         ListExport.offer(model, "projects", next -> filter.map(it -> list.page(it, next, PageLimit.MAX))
                         .orElseGet(PageOf::empty))
@@ -98,7 +98,7 @@ class ProjectPages {
                 .column("released", it -> it.budget().released())
                 .column("spent-cop", it -> it.budget().spent())
                 .column("proposed", it -> it.proposedAt());
-        model.addAttribute("asked", asked);
+        model.addAttribute("asked", query);
         model.addAttribute("kinds", ProjectKind.values());
         model.addAttribute("statuses", ProjectStatus.values());
         model.addAttribute(

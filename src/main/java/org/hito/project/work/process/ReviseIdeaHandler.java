@@ -47,7 +47,7 @@ class ReviseIdeaHandler implements FormHandler<ReviseIdeaForm> {
     public FormPrefill prefill(TaskFacts task) {
         Project project = projects.get(ProjectKey.of(task));
         Idea idea = project.idea();
-        Map<String, String> told = answers.of(project.id());
+        Map<String, String> gateAnswers = answers.of(project.id());
         ObjectNode data = json.createObjectNode()
                 .put("summary", idea.summary())
                 .put("targetPublic", idea.targetPublic())
@@ -63,7 +63,7 @@ class ReviseIdeaHandler implements FormHandler<ReviseIdeaForm> {
                 .put("formulationCost", planned(project, Purpose.FORMULATION))
                 .put("executionEstimate", planned(project, Purpose.EXECUTION))
                 .put("closingEstimate", planned(project, Purpose.CLOSING));
-        List.of("strategicFit", "firmsInterest").forEach(key -> data.put(key, told.get(key)));
+        List.of("strategicFit", "firmsInterest").forEach(key -> data.put(key, gateAnswers.get(key)));
         return FormPrefill.of(data);
     }
 

@@ -13,9 +13,9 @@ import org.springframework.stereotype.Component;
  */
 @Component
 @Order(60)
-class MacroAmount extends NumberSetting {
+class MacroProjectThresholdSetting extends NumberSetting {
 
-    MacroAmount(CommunityProfile profile, @Value("${hito.projects.macro-amount:1000000000}") BigDecimal configured) {
+    MacroProjectThresholdSetting(CommunityProfile profile, @Value("${hito.projects.macro-amount:1000000000}") BigDecimal configured) {
         super(profile, "MACRO_AMOUNT", configured.longValue(), 1, 1_000_000_000_000_000L);
     }
 }

@@ -9,9 +9,9 @@ import org.hito.project.register.ProjectSheet;
  * Builds the restricted view of a project for councils and advisers: the description last submitted to them (the project
  * sheet), with today's stage and totals. Plans, assessments and contributions are shown only on the dated sheet.
  */
-final class CouncilView {
+final class CouncilProjectView {
 
-    private CouncilView() {}
+    private CouncilProjectView() {}
 
     /**
      * @param submitted the content of the reader's latest sheet

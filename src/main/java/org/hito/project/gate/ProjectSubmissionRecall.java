@@ -15,13 +15,13 @@ import org.springframework.stereotype.Component;
  * form, whereas a return by the council would send the project back to the previous gate.
  */
 @Component
-class GateRecall implements Recallable {
+class ProjectSubmissionRecall implements Recallable {
 
     private final Projects projects;
     private final ProjectSheets sheets;
     private final AuditLog auditLog;
 
-    GateRecall(Projects projects, ProjectSheets sheets, AuditLog auditLog) {
+    ProjectSubmissionRecall(Projects projects, ProjectSheets sheets, AuditLog auditLog) {
         this.projects = projects;
         this.sheets = sheets;
         this.auditLog = auditLog;

@@ -20,55 +20,55 @@ import org.springframework.stereotype.Component;
  * submitter's language.
  */
 @Component
-public class SheetText implements TitleTemplates {
+public class ProjectSheetText implements TitleTemplates {
 
     private final GateFindings findings;
     private final Contributions contributions;
-    private final ProjectTexts words;
+    private final ProjectTexts projectTexts;
 
-    SheetText(GateFindings findings, Contributions contributions, ProjectTexts words) {
+    ProjectSheetText(GateFindings findings, Contributions contributions, ProjectTexts projectTexts) {
         this.findings = findings;
         this.contributions = contributions;
-        this.words = words;
+        this.projectTexts = projectTexts;
     }
 
     public String title(Project project) {
-        return words.title(project.gate(), project.name(), LocaleContextHolder.getLocale());
+        return projectTexts.title(project.gate(), project.name(), LocaleContextHolder.getLocale());
     }
 
     @Override
     public List<String> prefixes(Locale language) {
         return Stream.of(Gate.values())
-                .map(gate -> words.title(gate, "", language))
+                .map(gate -> projectTexts.title(gate, "", language))
                 .toList();
     }
 
     @Override
     public List<String> nameTemplates(Locale language) {
-        return List.of(words.sheetName("{0}", "{1}", language));
+        return List.of(projectTexts.sheetName("{0}", "{1}", language));
     }
 
     @Override
     public List<String> lines(Locale language) {
-        return words.lines(language, "project.item.bottleneck", "project.item.money", "project.item.contribution");
+        return projectTexts.lines(language, "project.item.bottleneck", "project.item.money", "project.item.contribution");
     }
 
-    public String sheetName(SheetDraft draft) {
-        return words.sheetName(draft.project().reference(), draft.number(), LocaleContextHolder.getLocale());
+    public String sheetName(ProjectSheetDraft draft) {
+        return projectTexts.sheetName(draft.project().reference(), draft.number(), LocaleContextHolder.getLocale());
     }
 
     public String of(Project project) {
         List<String> lines = new ArrayList<>();
         lines.add(project.idea().summary());
-        lines.add(words.text("project.item.bottleneck", project.idea().bottleneck()));
-        lines.add(words.text(
+        lines.add(projectTexts.text("project.item.bottleneck", project.idea().bottleneck()));
+        lines.add(projectTexts.text(
                 "project.item.money",
                 project.budget().total(),
                 project.budget().released(),
                 project.budget().next(Purpose.EXECUTION).map(BudgetPart::amount).orElse(BigDecimal.ZERO)));
         for (Contribution it : contributions.ofProject(project.id())) {
             lines.add("• "
-                    + words.text(
+                    + projectTexts.text(
                             "project.item.contribution", it.contributor(), it.amount(), it.purpose(), it.currency()));
         }
         lines.add(findings.of(project.id()));

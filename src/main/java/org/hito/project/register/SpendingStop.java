@@ -10,4 +10,4 @@ import org.springframework.data.relational.core.mapping.Table;
  */
 @Schema(name = "Stop")
 @Table("project_stop")
-public record Stop(UUID condition, String text) {}
+public record SpendingStop(UUID condition, String text) {}

@@ -24,7 +24,7 @@ import org.springframework.transaction.annotation.Transactional;
  * initiative has one with members.
  */
 @Component
-public class AskDecider {
+public class RouteToGateDecider {
 
     /** Who decides: the director alone, the director after consulting the advisers, or the council. */
     public enum Decider {
@@ -47,23 +47,23 @@ public class AskDecider {
     private final ProjectSheets sheets;
     private final MacroProjects macro;
     private final Initiatives initiatives;
-    private final AskCouncil askCouncil;
+    private final SubmitProjectToCouncil submitProjectToCouncil;
     private final ConsultAdvisersOnProject consultAdvisersOnProject;
 
-    AskDecider(
+    RouteToGateDecider(
             Projects projects,
             GateDecisions decisions,
             ProjectSheets sheets,
             MacroProjects macro,
             Initiatives initiatives,
-            AskCouncil askCouncil,
+            SubmitProjectToCouncil submitProjectToCouncil,
             ConsultAdvisersOnProject consultAdvisersOnProject) {
         this.projects = projects;
         this.decisions = decisions;
         this.sheets = sheets;
         this.macro = macro;
         this.initiatives = initiatives;
-        this.askCouncil = askCouncil;
+        this.submitProjectToCouncil = submitProjectToCouncil;
         this.consultAdvisersOnProject = consultAdvisersOnProject;
     }
 
@@ -75,7 +75,7 @@ public class AskDecider {
         }
         Initiative initiative = initiatives.get(project.initiative());
         if (macro.is(project.budget().total()) || project.stopped() || decisions.rejectedByCouncil(id)) {
-            return new Routing(Decider.COUNCIL, askCouncil.execute(project, initiative), null);
+            return new Routing(Decider.COUNCIL, submitProjectToCouncil.execute(project, initiative), null);
         }
         if (alreadyAdvised(project)) {
             return Routing.NOBODY;

@@ -12,7 +12,7 @@ import org.springframework.stereotype.Component;
 
 /** Loads a project sheet: the frozen description of a project, as it was submitted to a council or to advisers. */
 @Component
-public class ReadSheet {
+public class ReadProjectSheet {
 
     /** @param intact whether the content still has the hash that its readers were given */
     public record Sheet(
@@ -22,13 +22,13 @@ public class ReadSheet {
             String sha256,
             boolean intact,
             ProjectView project,
-            List<SheetFile> documents) {}
+            List<ProjectSheetFile> documents) {}
 
     private final ProjectAccess access;
-    private final SheetContent content;
+    private final ProjectSheetContent content;
     private final AsOfReader asOfReader;
 
-    ReadSheet(ProjectAccess access, SheetContent content, AsOfReader asOfReader) {
+    ReadProjectSheet(ProjectAccess access, ProjectSheetContent content, AsOfReader asOfReader) {
         this.asOfReader = asOfReader;
         this.access = access;
         this.content = content;

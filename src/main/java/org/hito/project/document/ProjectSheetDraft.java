@@ -13,11 +13,11 @@ import tools.jackson.databind.JsonNode;
  * A project sheet (the frozen description of a project) that is about to be submitted to a council: its content, hash and
  * future URL.
  */
-public record SheetDraft(Project project, int number, String content, String sha256) {
+public record ProjectSheetDraft(Project project, int number, String content, String sha256) {
 
-    public static SheetDraft of(Project project, int number, JsonNode content) {
+    public static ProjectSheetDraft of(Project project, int number, JsonNode content) {
         String canonical = CanonicalJson.of(content);
-        return new SheetDraft(project, number, canonical, Sha256.hex(canonical));
+        return new ProjectSheetDraft(project, number, canonical, Sha256.hex(canonical));
     }
 
     public String href() {

@@ -11,9 +11,9 @@ import org.hito.council.round.OpenItem;
 import org.hito.initiative.Initiative;
 import org.hito.organisation.register.ActorKind;
 import org.hito.platform.StateConflict;
-import org.hito.project.document.SheetContent;
-import org.hito.project.document.SheetDraft;
-import org.hito.project.document.SheetText;
+import org.hito.project.document.ProjectSheetContent;
+import org.hito.project.document.ProjectSheetDraft;
+import org.hito.project.document.ProjectSheetText;
 import org.hito.project.register.Partner;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAuditWriter;
@@ -28,19 +28,19 @@ import org.springframework.transaction.annotation.Transactional;
  * release its money.
  */
 @Component
-class AskCouncil {
+class SubmitProjectToCouncil {
 
-    private final SheetContent content;
+    private final ProjectSheetContent content;
     private final ProjectSheets sheets;
-    private final SheetText text;
+    private final ProjectSheetText text;
     private final OpenItem openItem;
     private final AuditLog auditLog;
     private final Clock clock;
 
-    AskCouncil(
-            SheetContent content,
+    SubmitProjectToCouncil(
+            ProjectSheetContent content,
             ProjectSheets sheets,
-            SheetText text,
+            ProjectSheetText text,
             OpenItem openItem,
             AuditLog auditLog,
             Clock clock) {
@@ -60,7 +60,7 @@ class AskCouncil {
             throw new StateConflict("problem.no-deciding-body");
         }
         List<ProjectSheet> earlier = sheets.of(project.id());
-        SheetDraft draft = SheetDraft.of(project, earlier.size() + 1, content.of(project));
+        ProjectSheetDraft draft = ProjectSheetDraft.of(project, earlier.size() + 1, content.of(project));
         int submission =
                 1 + (int) earlier.stream().filter(it -> it.item() != null).count();
         UUID item = openItem.execute(new Question(

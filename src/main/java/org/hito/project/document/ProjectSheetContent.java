@@ -11,7 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Builds and parses the JSON content of a project sheet: the project's view and its evidence files with their hashes. */
 @Component
-public class SheetContent {
+public class ProjectSheetContent {
 
     private static final String DOCUMENTS = "documents";
 
@@ -19,7 +19,7 @@ public class SheetContent {
     private final ProjectFiles files;
     private final JsonMapper json;
 
-    SheetContent(ReadProject read, ProjectFiles files, JsonMapper json) {
+    ProjectSheetContent(ReadProject read, ProjectFiles files, JsonMapper json) {
         this.read = read;
         this.files = files;
         this.json = json;
@@ -32,7 +32,7 @@ public class SheetContent {
                 DOCUMENTS,
                 json.valueToTree(files.withoutMovements(project).stream()
                         .filter(it -> !it.document().withdrawn())
-                        .map(it -> new SheetFile(
+                        .map(it -> new ProjectSheetFile(
                                 it.document().id(),
                                 it.document().name(),
                                 it.use(),
@@ -51,15 +51,15 @@ public class SheetContent {
     }
 
     /** Returns the files that were submitted with the sheet. */
-    List<SheetFile> files(ProjectSheet sheet) {
+    List<ProjectSheetFile> files(ProjectSheet sheet) {
         return files(sheet.content());
     }
 
-    List<SheetFile> files(String text) {
+    List<ProjectSheetFile> files(String text) {
         return json.readTree(text)
                 .path(DOCUMENTS)
                 .valueStream()
-                .map(it -> json.treeToValue(it, SheetFile.class))
+                .map(it -> json.treeToValue(it, ProjectSheetFile.class))
                 .toList();
     }
 

@@ -28,7 +28,7 @@ import org.springframework.stereotype.Component;
  * views.
  */
 @Component
-class ProjectReversal implements ImportReversal {
+class ProjectImportReversal implements ImportReversal {
 
     /** What an import stores. Answers, assessments and decisions come from later work, and prevent the removal. */
     private static final Set<String> PARTS = Set.of("project_part", "project_result", "project_deliverable");
@@ -40,7 +40,7 @@ class ProjectReversal implements ImportReversal {
     private final Savepoints savepoints;
     private final AuditLog auditLog;
 
-    ProjectReversal(
+    ProjectImportReversal(
             Projects projects,
             AnnulledProjectMoney money,
             RowRemoval removal,

@@ -11,7 +11,7 @@ import java.util.UUID;
  * @param sha256 hex
  */
 @Schema(name = "SheetFile")
-public record SheetFile(UUID id, String name, String use, long size, String sha256) {
+public record ProjectSheetFile(UUID id, String name, String use, long size, String sha256) {
 
     public String href() {
         return "/documents/" + id;
