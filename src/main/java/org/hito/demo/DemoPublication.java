@@ -11,8 +11,8 @@ import org.hito.demo.DemoStory.CommunicationStory;
 import org.hito.demo.DemoStory.PublicationStory;
 import org.hito.operation.outreach.RecordCommunication;
 import org.hito.publication.version.PageVersion;
-import org.hito.publication.version.PreparePage;
-import org.hito.publication.version.SubmitPage;
+import org.hito.publication.version.PreparePublicPage;
+import org.hito.publication.version.SubmitPublicPage;
 import org.hito.workflow.task.FormCommands;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
@@ -58,9 +58,9 @@ class DemoPublication {
     private void submit(PublicationStory publicationStory) {
         UUID initiative = initiatives.named(publicationStory.initiative());
         ObjectNode data = publicationStory.data().deepCopy();
-        data.set(FIGURES, commands.form(PreparePage.class, initiative).initial().get(FIGURES));
-        PageVersion made = commands.submit(PreparePage.class, initiative, data);
-        runner.run(SubmitPage.class, Target.of(initiative).with("number", made.number()));
+        data.set(FIGURES, commands.form(PreparePublicPage.class, initiative).initial().get(FIGURES));
+        PageVersion made = commands.submit(PreparePublicPage.class, initiative, data);
+        runner.run(SubmitPublicPage.class, Target.of(initiative).with("number", made.number()));
     }
 
     private void approve(PublicationStory publicationStory) {

@@ -59,9 +59,9 @@ class NeighbourTable {
                 == 1;
     }
 
-    void storeFetched(UUID id, CommunitySnapshot told, Instant at) {
+    void storeFetched(UUID id, CommunitySnapshot snapshot, Instant at) {
         jdbc.sql("UPDATE publication_neighbour SET told = ?, told_at = ?, trouble = NULL WHERE id = ?")
-                .params(json.writeValueAsString(told), Timestamp.from(at), id)
+                .params(json.writeValueAsString(snapshot), Timestamp.from(at), id)
                 .update();
     }
 

@@ -34,7 +34,7 @@ import org.springframework.stereotype.Component;
 @Component
 public class PublicMetricsCalculator {
 
-    private final ParticipantRegister actors;
+    private final ParticipantRegister participants;
     private final Projects projects;
     private final FundingOfInitiative funding;
     private final VisibleYears years;
@@ -42,13 +42,13 @@ public class PublicMetricsCalculator {
     private final CommunityCalendar calendar;
 
     PublicMetricsCalculator(
-            ParticipantRegister actors,
+            ParticipantRegister participants,
             Projects projects,
             FundingOfInitiative funding,
             VisibleYears years,
             RateIndicators indicators,
             CommunityCalendar calendar) {
-        this.actors = actors;
+        this.participants = participants;
         this.projects = projects;
         this.funding = funding;
         this.years = years;
@@ -74,7 +74,7 @@ public class PublicMetricsCalculator {
 
     /** Returns the names of the participating organisations, without individuals. */
     public List<String> organisations(UUID initiative) {
-        return actors.of(initiative).stream()
+        return participants.of(initiative).stream()
                 .filter(it -> it.takesPart() && it.actor().kind() != null)
                 .map(it -> it.actor().name())
                 .distinct()
@@ -84,7 +84,7 @@ public class PublicMetricsCalculator {
 
     private List<Participants> participants(UUID initiative) {
         return counted(
-                actors.of(initiative).stream()
+                participants.of(initiative).stream()
                         .filter(RegisteredParticipant::takesPart)
                         .map(it -> it.actor().kind())
                         .filter(Objects::nonNull)

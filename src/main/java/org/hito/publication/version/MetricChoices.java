@@ -73,8 +73,8 @@ class MetricChoices {
         return texts.getMessage("publication.choice." + figure, args, LocaleContextHolder.getLocale());
     }
 
-    private static <T> String joined(List<T> all, Function<T, String> said) {
-        return all.stream().map(said).collect(Collectors.joining(", "));
+    private static <T> String joined(List<T> all, Function<T, String> toText) {
+        return all.stream().map(toText).collect(Collectors.joining(", "));
     }
 
     /** Returns only the chosen metrics. */

@@ -22,7 +22,7 @@ public class PageVersions {
     private final VersionTable table;
     private final Initiatives initiatives;
     private final InitiativeAccess access;
-    private final Approvers approvers;
+    private final PublicPageApprovers publicPageApprovers;
     private final People people;
     private final AsOfReader asOfReader;
 
@@ -30,14 +30,14 @@ public class PageVersions {
             VersionTable table,
             Initiatives initiatives,
             InitiativeAccess access,
-            Approvers approvers,
+            PublicPageApprovers publicPageApprovers,
             People people,
             AsOfReader asOfReader) {
         this.asOfReader = asOfReader;
         this.table = table;
         this.initiatives = initiatives;
         this.access = access;
-        this.approvers = approvers;
+        this.publicPageApprovers = publicPageApprovers;
         this.people = people;
     }
 
@@ -61,7 +61,7 @@ public class PageVersions {
         return people.current().has(Role.ADMINISTRATOR)
                 ? table.of(initiative).stream()
                         .filter(it -> it.status() == VersionStatus.PUBLISHED
-                                || it.status() == VersionStatus.TO_APPROVE && approvers.includesCurrentUser(it))
+                                || it.status() == VersionStatus.TO_APPROVE && publicPageApprovers.includesCurrentUser(it))
                         .toList()
                 : List.of();
     }

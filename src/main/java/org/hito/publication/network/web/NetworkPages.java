@@ -54,19 +54,19 @@ class NetworkPages {
         List<Line> lines = new ArrayList<>();
         lines.add(new Line(null, CommunitySnapshot.of(own.now())));
         neighbours.all().forEach(it -> lines.add(new Line(it, it.told())));
-        List<CommunitySnapshot> told = lines.stream()
+        List<CommunitySnapshot> snapshots = lines.stream()
                 .flatMap(it -> Optional.ofNullable(it.told()).stream())
                 .toList();
         model.addAttribute("lines", lines);
-        model.addAttribute("mostFirms", most(told, it -> it.totals().firms()));
-        model.addAttribute("mostProjects", most(told, it -> it.totals().projects()));
+        model.addAttribute("mostFirms", most(snapshots, it -> it.totals().firms()));
+        model.addAttribute("mostProjects", most(snapshots, it -> it.totals().projects()));
         model.addAttribute("names", commands.permits(AddCommunity.class, None.NONE));
         return "publication/communities";
     }
 
     /** Returns the value of the longest bar. It is at least 1, because the bars are scaled by it. */
-    private static int most(List<CommunitySnapshot> told, ToIntFunction<CommunitySnapshot> figure) {
-        return Math.max(1, told.stream().mapToInt(figure).max().orElse(1));
+    private static int most(List<CommunitySnapshot> snapshots, ToIntFunction<CommunitySnapshot> figure) {
+        return Math.max(1, snapshots.stream().mapToInt(figure).max().orElse(1));
     }
 
     /** If the address is rejected, the form keeps the entered text. */

@@ -6,10 +6,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.platform.WorkingDays;
-import org.hito.publication.version.Approvers;
+import org.hito.publication.version.PublicPageApprovers;
 import org.hito.publication.version.PageVersion;
 import org.hito.publication.version.PageVersions;
-import org.hito.publication.version.SubmitPage;
+import org.hito.publication.version.SubmitPublicPage;
 import org.hito.workflow.task.TaskAside;
 import org.hito.workflow.task.TaskFacts;
 import org.hito.workflow.task.TaskScope;
@@ -28,15 +28,15 @@ class ApprovalTasks implements TaskScopes, TaskAside {
     private static final int TO_READ = 5;
 
     private final PageVersions pageVersions;
-    private final Approvers approvers;
+    private final PublicPageApprovers publicPageApprovers;
     private final WorkingDays days;
     private final MessageSource messages;
     private final Clock clock;
 
     ApprovalTasks(
-            PageVersions pageVersions, Approvers approvers, WorkingDays days, MessageSource messages, Clock clock) {
+            PageVersions pageVersions, PublicPageApprovers publicPageApprovers, WorkingDays days, MessageSource messages, Clock clock) {
         this.pageVersions = pageVersions;
-        this.approvers = approvers;
+        this.publicPageApprovers = publicPageApprovers;
         this.days = days;
         this.messages = messages;
         this.clock = clock;
@@ -44,7 +44,7 @@ class ApprovalTasks implements TaskScopes, TaskAside {
 
     @Override
     public Set<String> processes() {
-        return Set.of(SubmitPage.PROCESS);
+        return Set.of(SubmitPublicPage.PROCESS);
     }
 
     @Override
@@ -55,12 +55,12 @@ class ApprovalTasks implements TaskScopes, TaskAside {
 
     @Override
     public List<String> audienceOverride(String process, String businessKey, String element) {
-        return approvers.of(version(businessKey));
+        return publicPageApprovers.of(version(businessKey));
     }
 
     @Override
     public List<Section> beside(TaskFacts task) {
-        if (!task.process().equals(SubmitPage.PROCESS)) {
+        if (!task.process().equals(SubmitPublicPage.PROCESS)) {
             return List.of();
         }
         PageVersion it = version(task.businessKey());

@@ -2,7 +2,7 @@ package org.hito.publication.version.process;
 
 import java.util.Map;
 import java.util.UUID;
-import org.hito.publication.version.DecideOnPage;
+import org.hito.publication.version.DecideOnPublicPage;
 import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
@@ -11,9 +11,9 @@ import org.springframework.stereotype.Component;
 @Component
 class ApprovePublicationHandler implements FormHandler<ApprovePublicationForm> {
 
-    private final DecideOnPage decide;
+    private final DecideOnPublicPage decide;
 
-    ApprovePublicationHandler(DecideOnPage decide) {
+    ApprovePublicationHandler(DecideOnPublicPage decide) {
         this.decide = decide;
     }
 

@@ -12,7 +12,7 @@ import org.hito.platform.Ids;
 import org.hito.platform.NotFound;
 import org.hito.publication.version.PageVersion;
 import org.hito.publication.version.PageVersions;
-import org.hito.publication.version.PreparePage;
+import org.hito.publication.version.PreparePublicPage;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -45,7 +45,7 @@ class VersionPages {
         model.addAttribute("shown", frames.of(initiative));
         model.addAttribute("versions", all);
         model.addAttribute("people", named);
-        model.addAttribute("prepared", commands.permits(PreparePage.class, initiative));
+        model.addAttribute("prepared", commands.permits(PreparePublicPage.class, initiative));
         return "publication/versions";
     }
 

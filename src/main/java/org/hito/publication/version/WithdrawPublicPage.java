@@ -39,25 +39,25 @@ import org.springframework.transaction.annotation.Transactional;
         may = "withdraw",
         notice = "publication.withdrawn")
 @Irreversible("confirm.withdraw-page")
-class WithdrawPage implements ButtonCommand<PageVersion, PageVersion> {
+class WithdrawPublicPage implements ButtonCommand<PageVersion, PageVersion> {
 
     private static final String WITHDRAWN = "publication.version-withdrawn";
 
     private final VersionTable table;
     private final Initiatives initiatives;
     private final InitiativeAccess access;
-    private final Approvers approvers;
+    private final PublicPageApprovers publicPageApprovers;
     private final People people;
     private final Processes processes;
     private final VersionAuditWriter auditLog;
     private final CurrentUser currentUser;
     private final Clock clock;
 
-    WithdrawPage(
+    WithdrawPublicPage(
             VersionTable table,
             Initiatives initiatives,
             InitiativeAccess access,
-            Approvers approvers,
+            PublicPageApprovers publicPageApprovers,
             People people,
             Processes processes,
             VersionAuditWriter auditLog,
@@ -66,7 +66,7 @@ class WithdrawPage implements ButtonCommand<PageVersion, PageVersion> {
         this.table = table;
         this.initiatives = initiatives;
         this.access = access;
-        this.approvers = approvers;
+        this.publicPageApprovers = publicPageApprovers;
         this.people = people;
         this.processes = processes;
         this.auditLog = auditLog;
@@ -76,7 +76,7 @@ class WithdrawPage implements ButtonCommand<PageVersion, PageVersion> {
 
     @Override
     public Permission permission(PageVersion it) {
-        boolean answerable = people.current().has(Role.ADMINISTRATOR) || approvers.includesCurrentUser(it);
+        boolean answerable = people.current().has(Role.ADMINISTRATOR) || publicPageApprovers.includesCurrentUser(it);
         Permission permission = answerable
                 ? Permission.granted()
                 : access.permission(initiatives.get(it.initiative()), TeamRole.DIRECTOR);
@@ -122,7 +122,7 @@ class WithdrawPage implements ButtonCommand<PageVersion, PageVersion> {
         table.updateStatus(it.id(), VersionStatus.WITHDRAWN, by, now, null);
         auditLog.record("publication.withdrawn", it, now);
         if (it.status() == VersionStatus.TO_APPROVE) {
-            processes.sendMessage(WITHDRAWN, SubmitPage.PROCESS, it.id().toString(), Map.of());
+            processes.sendMessage(WITHDRAWN, SubmitPublicPage.PROCESS, it.id().toString(), Map.of());
         }
     }
 }

@@ -43,7 +43,7 @@ import tools.jackson.databind.node.ObjectNode;
         operation = "version_prepare",
         status = HttpStatus.CREATED)
 @CommandForm(title = "publication.prepare", lead = "publication.prepare.lead")
-public class PreparePage implements FormCommand<Initiative, PageVersion>, SubjectLoader<Initiative>, Edit<Initiative> {
+public class PreparePublicPage implements FormCommand<Initiative, PageVersion>, SubjectLoader<Initiative>, Edit<Initiative> {
 
     private final Initiatives initiatives;
     private final InitiativeAccess access;
@@ -56,7 +56,7 @@ public class PreparePage implements FormCommand<Initiative, PageVersion>, Subjec
     private final Clock clock;
     private final JsonMapper json;
 
-    PreparePage(
+    PreparePublicPage(
             Initiatives initiatives,
             InitiativeAccess access,
             PublicMetricsCalculator records,

@@ -16,13 +16,13 @@ import org.springframework.stereotype.Component;
  * none.
  */
 @Component
-public class Approvers {
+public class PublicPageApprovers {
 
     private final Initiatives initiatives;
     private final HoldersOfRoles holders;
     private final People people;
 
-    Approvers(Initiatives initiatives, HoldersOfRoles holders, People people) {
+    PublicPageApprovers(Initiatives initiatives, HoldersOfRoles holders, People people) {
         this.initiatives = initiatives;
         this.holders = holders;
         this.people = people;

@@ -25,7 +25,7 @@ import org.springframework.core.annotation.Order;
         operation = "version_submit",
         may = "submit",
         notice = "publication.submitted")
-public class SubmitPage implements ButtonCommand<PageVersion, PageVersion> {
+public class SubmitPublicPage implements ButtonCommand<PageVersion, PageVersion> {
 
     /** The key of the approval process, whose business key is the version's id. */
     public static final String PROCESS = "page-approval";
@@ -33,23 +33,23 @@ public class SubmitPage implements ButtonCommand<PageVersion, PageVersion> {
     private final VersionTable table;
     private final Initiatives initiatives;
     private final InitiativeAccess access;
-    private final Approvers approvers;
+    private final PublicPageApprovers publicPageApprovers;
     private final Processes processes;
     private final VersionAuditWriter auditLog;
     private final Clock clock;
 
-    SubmitPage(
+    SubmitPublicPage(
             VersionTable table,
             Initiatives initiatives,
             InitiativeAccess access,
-            Approvers approvers,
+            PublicPageApprovers publicPageApprovers,
             Processes processes,
             VersionAuditWriter auditLog,
             Clock clock) {
         this.table = table;
         this.initiatives = initiatives;
         this.access = access;
-        this.approvers = approvers;
+        this.publicPageApprovers = publicPageApprovers;
         this.processes = processes;
         this.auditLog = auditLog;
         this.clock = clock;
@@ -64,7 +64,7 @@ public class SubmitPage implements ButtonCommand<PageVersion, PageVersion> {
                         () -> new StateConflict("problem.publication-is." + it.status()))
                 .unless(
                         it.status() == VersionStatus.PREPARED
-                                && approvers.of(it).isEmpty(),
+                                && publicPageApprovers.of(it).isEmpty(),
                         () -> new StateConflict("problem.publication-without-approver"));
     }
 

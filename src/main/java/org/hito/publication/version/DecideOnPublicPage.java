@@ -18,7 +18,7 @@ import org.springframework.transaction.annotation.Transactional;
  * it.
  */
 @Component
-public class DecideOnPage {
+public class DecideOnPublicPage {
 
     private final VersionTable table;
     private final VersionAuditWriter auditLog;
@@ -26,7 +26,7 @@ public class DecideOnPage {
     private final CurrentUser currentUser;
     private final Clock clock;
 
-    DecideOnPage(
+    DecideOnPublicPage(
             VersionTable table,
             VersionAuditWriter auditLog,
             InAppNotifications inAppNotifications,
