@@ -47,7 +47,7 @@ public final class Register<T extends Record> implements Annullable.Source, Gene
     private @Nullable String added;
     private @Nullable String texts;
     private @Nullable Api api;
-    private RegisterCommand.@Nullable Texts addTexts;
+    private GeneratedAddCommand.@Nullable Texts addTexts;
 
     Register(Class<T> record, RecordStore<T> store, RowCorrections corrections, CommunityCalendar calendar) {
         this.record = record;
@@ -89,11 +89,11 @@ public final class Register<T extends Record> implements Annullable.Source, Gene
      *
      * @param summary for the OpenAPI document
      * @param title the message key of the form's title and of the link to it; the button is {@code <title>.do}
-     * @param notice the message key that is shown after success
+     * @param flashMessage the message key that is shown after success
      */
-    public Register<T> addCommand(String summary, String title, String notice) {
-        addTexts = new RegisterCommand.Texts(summary, title, notice);
-        commands.add(RegisterCommand.of(this, addTexts));
+    public Register<T> addCommand(String summary, String title, String flashMessage) {
+        addTexts = new GeneratedAddCommand.Texts(summary, title, flashMessage);
+        commands.add(GeneratedAddCommand.of(this, addTexts));
         return this;
     }
 
@@ -209,7 +209,7 @@ public final class Register<T extends Record> implements Annullable.Source, Gene
     }
 
     Optional<String> addLabel() {
-        return Optional.ofNullable(addTexts).map(RegisterCommand.Texts::title);
+        return Optional.ofNullable(addTexts).map(GeneratedAddCommand.Texts::title);
     }
 
     Optional<String> texts() {

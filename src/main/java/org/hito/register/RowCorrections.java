@@ -72,7 +72,7 @@ public final class RowCorrections implements Correctable<StoredRow> {
     private Consumer<StoredRow> lock = row -> {};
     private BiConsumer<StoredRow, ObjectNode> beforeSave = (row, columns) -> {};
     private Optional<Consumer<StoredRow>> beforeAnnul = Optional.empty();
-    private Optional<Approval> approval = Optional.empty();
+    private Optional<CorrectionApproval> approval = Optional.empty();
     private Consumer<StoredRow> afterChange = row -> {};
     private Set<String> parts = Set.of();
     private Announcement announcement = (row, columns, grounds) -> {};
@@ -203,7 +203,7 @@ public final class RowCorrections implements Correctable<StoredRow> {
         return this;
     }
 
-    public RowCorrections approvedBy(Approval council) {
+    public RowCorrections approvedBy(CorrectionApproval council) {
         approval = Optional.of(council);
         return this;
     }
@@ -388,7 +388,7 @@ public final class RowCorrections implements Correctable<StoredRow> {
         });
     }
 
-    private Optional<Approval> approvalToAnnul(StoredRow row) {
+    private Optional<CorrectionApproval> approvalToAnnul(StoredRow row) {
         return approval.filter(it -> !row.annulled() && it.isNeededToAnnul(row));
     }
 

@@ -10,7 +10,7 @@ import org.hito.council.round.PutToVote;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.StateConflict;
-import org.hito.register.Approval;
+import org.hito.register.CorrectionApproval;
 import org.hito.register.StoredRow;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.indicator.Indicators;
@@ -24,7 +24,7 @@ import tools.jackson.databind.node.ObjectNode;
  * This applies once it has a frozen baseline and a measurement.
  */
 @Component
-class IndicatorApproval implements Approval {
+class IndicatorApproval implements CorrectionApproval {
 
     private static final List<String> MEANING = List.of("subject", "unit", "direction");
 

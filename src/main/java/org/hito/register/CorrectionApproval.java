@@ -8,7 +8,7 @@ import tools.jackson.databind.node.ObjectNode;
  * A hook for record types in which some corrections and annulments need the council's approval. It submits them to the
  * council; once that agrees, {@link RowCorrections#correctApproved} or {@link RowCorrections#annulApproved} applies them.
  */
-public interface Approval {
+public interface CorrectionApproval {
 
     /** Removes the values that need approval from the columns, and asks the council about them. Empty if there are none. */
     Optional<UUID> askToCorrect(StoredRow row, ObjectNode columns, String grounds);

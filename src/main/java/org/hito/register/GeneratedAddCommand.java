@@ -12,7 +12,7 @@ import org.springframework.http.HttpStatus;
 import org.springframework.jdbc.support.JdbcUtils;
 
 /** The command that {@link Register#addCommand} generates. It shows a form and adds the entered record to an initiative. */
-final class RegisterCommand<T extends Record> extends AddRecord<Initiative, T> implements FormCommand.Generated {
+final class GeneratedAddCommand<T extends Record> extends AddRecord<Initiative, T> implements FormCommand.Generated {
 
     /** @param summary for the OpenAPI document; the others are message keys */
     record Texts(String summary, String title, String notice) {}
@@ -20,7 +20,7 @@ final class RegisterCommand<T extends Record> extends AddRecord<Initiative, T> i
     private final Register<T> register;
     private final CommandForm page;
 
-    private RegisterCommand(Register<T> register, Texts texts) {
+    private GeneratedAddCommand(Register<T> register, Texts texts) {
         super(register, initiative -> Map.of("initiative", initiative.id()));
         this.register = register;
         this.page = MergedAnnotation.of(CommandForm.class, Map.of("title", texts.title))
@@ -49,7 +49,7 @@ final class RegisterCommand<T extends Record> extends AddRecord<Initiative, T> i
                 "notice",
                 texts.notice);
         return new GeneratedCommand<>(
-                new RegisterCommand<>(register, texts),
+                new GeneratedAddCommand<>(register, texts),
                 MergedAnnotation.of(CommandRoute.class, route).synthesize(),
                 Initiative.class,
                 register.record());

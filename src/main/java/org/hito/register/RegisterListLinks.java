@@ -9,12 +9,12 @@ import org.springframework.stereotype.Component;
 
 /** Decides whether a list page shows links to correct and annul its records. Only the initiative's team and auditors get them. */
 @Component
-class ListedRegisters implements ListedRecords {
+class RegisterListLinks implements ListedRecords {
 
     private final AnnullableRecordLoader records;
     private final TeamAccess team;
 
-    ListedRegisters(AnnullableRecordLoader records, TeamAccess team) {
+    RegisterListLinks(AnnullableRecordLoader records, TeamAccess team) {
         this.records = records;
         this.team = team;
     }
