@@ -52,21 +52,21 @@ class RequestDocuments implements FrozenDocuments, FrozenDocumentRenderer, Froze
         return json.writeValueAsString(steps);
     }
 
-    List<DoneStep> steps(RequestDocument paper) {
-        return List.of(json.readValue(paper.content(), DoneStep[].class));
+    List<DoneStep> steps(RequestDocument requestDocument) {
+        return List.of(json.readValue(requestDocument.content(), DoneStep[].class));
     }
 
-    void add(Request request, RequestDocument paper) {
+    void add(Request request, RequestDocument requestDocument) {
         jdbc.sql("INSERT INTO request_paper (request, number, item, content, at) VALUES (?, ?, ?, ?, ?)")
-                .params(paper.request(), paper.number(), paper.item(), paper.content(), Timestamp.from(paper.at()))
+                .params(requestDocument.request(), requestDocument.number(), requestDocument.item(), requestDocument.content(), Timestamp.from(requestDocument.at()))
                 .update();
         auditLog.record(AuditEntry.of(AuditStream.initiative(request.initiative()), RequestRecords.PUT_TO_COUNCIL)
                 .with(RequestRecords.ID, request.id().toString())
                 .with("reference", request.reference())
-                .with("item", paper.item().toString())
-                .with("number", paper.number())
-                .with("submittedAt", paper.at().toString())
-                .with("sha256", Sha256.hex(paper.content())));
+                .with("item", requestDocument.item().toString())
+                .with("number", requestDocument.number())
+                .with("submittedAt", requestDocument.at().toString())
+                .with("sha256", Sha256.hex(requestDocument.content())));
     }
 
     /** Oldest first. */

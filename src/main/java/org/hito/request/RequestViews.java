@@ -87,7 +87,7 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
 
     private final Requests requests;
     private final StepAnswers answers;
-    private final RequestDocuments papers;
+    private final RequestDocuments documents;
     private final RequestVotes votes;
     private final Models models;
     private final People people;
@@ -96,14 +96,14 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
     RequestViews(
             Requests requests,
             StepAnswers answers,
-            RequestDocuments papers,
+            RequestDocuments documents,
             RequestVotes votes,
             Models models,
             People people,
             Commands commands) {
         this.requests = requests;
         this.answers = answers;
-        this.papers = papers;
+        this.documents = documents;
         this.votes = votes;
         this.models = models;
         this.people = people;
@@ -154,7 +154,7 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
                 request.grounds(),
                 follows
                         ? answers.about(request.id().toString())
-                        : papers.steps(shown.get(shown.size() - 1).paper()),
+                        : documents.steps(shown.get(shown.size() - 1).paper()),
                 shown.stream()
                         .map(it -> new RequestVote(
                                 it.paper().number(),
@@ -173,7 +173,7 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
                         .map(RequestVotes.Vote::paper)
                         .filter(it -> String.valueOf(it.number()).equals(number))
                         .findFirst()
-                        .map(papers::steps)
+                        .map(documents::steps)
                         .orElseThrow(() -> new NotFound(Requests.NOT_FOUND));
     }
 }

@@ -17,13 +17,13 @@ class RequestVotes implements ReadGrant {
     /** A document, and the latest round of the vote on it. */
     record Vote(RequestDocument paper, Round round) {}
 
-    private final RequestDocuments papers;
+    private final RequestDocuments documents;
     private final RoundList rounds;
     private final RoundAccess access;
     private final InitiativeRoundUpdater openRounds;
 
-    RequestVotes(RequestDocuments papers, RoundList rounds, RoundAccess access, InitiativeRoundUpdater openRounds) {
-        this.papers = papers;
+    RequestVotes(RequestDocuments documents, RoundList rounds, RoundAccess access, InitiativeRoundUpdater openRounds) {
+        this.documents = documents;
         this.rounds = rounds;
         this.access = access;
         this.openRounds = openRounds;
@@ -31,7 +31,7 @@ class RequestVotes implements ReadGrant {
 
     /** Oldest first. Callers check who may read them. */
     List<Vote> of(UUID request) {
-        return papers.of(request).stream().map(this::vote).toList();
+        return documents.of(request).stream().map(this::vote).toList();
     }
 
     /** Those that the current user sees and is not recused from. */
@@ -45,7 +45,7 @@ class RequestVotes implements ReadGrant {
 
     @Override
     public boolean mayRead(DocumentView document) {
-        return papers.with(document).stream().map(this::vote).anyMatch(this::isReadable);
+        return documents.with(document).stream().map(this::vote).anyMatch(this::isReadable);
     }
 
     boolean hasDecided(Request request) {
@@ -66,7 +66,7 @@ class RequestVotes implements ReadGrant {
                 .forEach(it -> openRounds.takeBack(it.paper().item(), grounds));
     }
 
-    private Vote vote(RequestDocument paper) {
-        return new Vote(paper, rounds.last(paper.item()).orElseThrow());
+    private Vote vote(RequestDocument requestDocument) {
+        return new Vote(requestDocument, rounds.last(requestDocument.item()).orElseThrow());
     }
 }

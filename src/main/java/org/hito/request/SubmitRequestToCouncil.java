@@ -37,7 +37,7 @@ public class SubmitRequestToCouncil implements TitleTemplates {
     private static final int MAX_LINE_LENGTH = 400;
 
     private final StepAnswers answers;
-    private final RequestDocuments papers;
+    private final RequestDocuments documents;
     private final OpenItem openItem;
     private final Initiatives initiatives;
     private final Bodies bodies;
@@ -46,14 +46,14 @@ public class SubmitRequestToCouncil implements TitleTemplates {
 
     SubmitRequestToCouncil(
             StepAnswers answers,
-            RequestDocuments papers,
+            RequestDocuments documents,
             OpenItem openItem,
             Initiatives initiatives,
             Bodies bodies,
             MessageSource messages,
             Clock clock) {
         this.answers = answers;
-        this.papers = papers;
+        this.documents = documents;
         this.openItem = openItem;
         this.initiatives = initiatives;
         this.bodies = bodies;
@@ -68,8 +68,8 @@ public class SubmitRequestToCouncil implements TitleTemplates {
                 .filter(bodies::canDecide)
                 .orElseThrow(() -> new StateConflict("problem.request-no-council"));
         List<DoneStep> steps = answers.about(request.id().toString());
-        String content = papers.write(steps);
-        int number = papers.of(request.id()).size() + 1;
+        String content = documents.write(steps);
+        int number = documents.of(request.id()).size() + 1;
         UUID item = openItem.execute(new Question(
                 council,
                 ItemKind.STRATEGIC,
@@ -84,7 +84,7 @@ public class SubmitRequestToCouncil implements TitleTemplates {
                         Sha256.hex(content))),
                 List.of(),
                 request.requester()));
-        papers.add(
+        documents.add(
                 request,
                 new RequestDocument(
                         request.id(), number, item, content, clock.instant().truncatedTo(ChronoUnit.MICROS)));
