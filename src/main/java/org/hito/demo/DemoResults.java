@@ -11,7 +11,7 @@ import org.hito.demo.DemoStory.ResultStep;
 import org.hito.demo.DemoStory.StoryBallot;
 import org.hito.results.change.ChangeBaseline;
 import org.hito.results.design.DesignEvaluation;
-import org.hito.results.importing.RecordLines;
+import org.hito.results.importing.RecordMeasurementLines;
 import org.hito.results.indicator.AddTargets;
 import org.hito.results.indicator.DefineIndicator;
 import org.hito.results.indicator.Indicator;
@@ -72,7 +72,7 @@ class DemoResults {
             case "register" -> demoOrganisations.importFile();
             case "firms" ->
                 runner.run(
-                        RecordLines.class, Target.of(initiative), new RecordLines.RecordLinesRequest(text(it), null));
+                        RecordMeasurementLines.class, Target.of(initiative), new RecordMeasurementLines.RecordLinesRequest(text(it), null));
             case "indicator" -> commands.submit(DefineIndicator.class, initiative, it.data());
             case "design" -> commands.submit(DesignEvaluation.class, initiative, it.data());
             case "targets" -> commands.submit(AddTargets.class, named(initiative, it), it.data());

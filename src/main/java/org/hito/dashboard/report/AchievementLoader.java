@@ -14,8 +14,8 @@ import org.hito.operation.commentary.ReportComment;
 import org.hito.operation.commentary.ReportComments;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
-import org.hito.results.base.BaseCoverage;
-import org.hito.results.base.BaseCoverage.Count;
+import org.hito.results.base.BusinessBaseCoverage;
+import org.hito.results.base.BusinessBaseCoverage.Count;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -28,10 +28,10 @@ public class AchievementLoader {
 
     private final InitiativeList list;
     private final Achievements achievements;
-    private final BaseCoverage coverage;
+    private final BusinessBaseCoverage coverage;
     private final ReportComments comments;
 
-    AchievementLoader(InitiativeList list, Achievements achievements, BaseCoverage coverage, ReportComments comments) {
+    AchievementLoader(InitiativeList list, Achievements achievements, BusinessBaseCoverage coverage, ReportComments comments) {
         this.list = list;
         this.achievements = achievements;
         this.coverage = coverage;

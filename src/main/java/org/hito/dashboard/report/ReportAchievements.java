@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.dashboard.Achievements;
 import org.hito.operation.commentary.ReportComment;
-import org.hito.results.base.BaseCoverage;
+import org.hito.results.base.BusinessBaseCoverage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +41,7 @@ public record ReportAchievements(
             int baseFirms,
             @Nullable BigDecimal baseShare) {
 
-        static Numbers of(Achievements.Totals totals, BaseCoverage.Count base) {
+        static Numbers of(Achievements.Totals totals, BusinessBaseCoverage.Count base) {
             return new Numbers(
                     totals.sales(),
                     totals.salesWithheld(),

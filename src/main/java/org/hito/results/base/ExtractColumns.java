@@ -21,31 +21,31 @@ final class ExtractColumns {
 
     static final String KEY = "columnFor.";
 
-    private final Map<ExtractColumn, SourceColumn> chosen = new EnumMap<>(ExtractColumn.class);
-    private final List<SourceColumn> taxIds = new ArrayList<>();
+    private final Map<ExtractColumn, ExtractColumnCandidate> chosen = new EnumMap<>(ExtractColumn.class);
+    private final List<ExtractColumnCandidate> taxIds = new ArrayList<>();
     private final List<Question> questions = new ArrayList<>();
 
     ExtractColumns(ExtractFile file, Answers answers) {
         for (ExtractColumn field : ExtractColumn.values()) {
-            List<SourceColumn> all = file.candidates(field);
+            List<ExtractColumnCandidate> all = file.candidates(field);
             if (!all.isEmpty()) {
                 choose(field, all, answers);
             }
         }
     }
 
-    private void choose(ExtractColumn field, List<SourceColumn> all, Answers answers) {
-        SourceColumn first = all.get(0);
-        List<SourceColumn> distinct = all.stream().filter(SourceColumn::differs).toList();
-        List<SourceColumn> completing = distinct.stream()
+    private void choose(ExtractColumn field, List<ExtractColumnCandidate> all, Answers answers) {
+        ExtractColumnCandidate first = all.get(0);
+        List<ExtractColumnCandidate> distinct = all.stream().filter(ExtractColumnCandidate::differs).toList();
+        List<ExtractColumnCandidate> completing = distinct.stream()
                 .filter(it -> first.hasValues() && !it.equals(first) && it.completes())
                 .toList();
-        List<SourceColumn> rivals =
+        List<ExtractColumnCandidate> rivals =
                 distinct.stream().filter(it -> !completing.contains(it)).toList();
-        SourceColumn proposed = rivals.isEmpty() ? first : rivals.get(0);
+        ExtractColumnCandidate proposed = rivals.isEmpty() ? first : rivals.get(0);
         String key = KEY + field.name();
         String answer = answers.values().getOrDefault(key, "").toUpperCase(Locale.ROOT);
-        SourceColumn column = answer.isEmpty() ? proposed : byLetter(all, key, answer);
+        ExtractColumnCandidate column = answer.isEmpty() ? proposed : byLetter(all, key, answer);
         chosen.put(field, column);
         if (field == ExtractColumn.NIT) {
             taxIds.add(column);
@@ -58,16 +58,16 @@ final class ExtractColumns {
         }
     }
 
-    private static SourceColumn byLetter(List<SourceColumn> all, String key, String letter) {
+    private static ExtractColumnCandidate byLetter(List<ExtractColumnCandidate> all, String key, String letter) {
         return all.stream()
                 .filter(it -> it.letter().equals(letter))
                 .findFirst()
-                .orElseThrow(() -> Answers.invalid(key, letter, all.stream().map(SourceColumn::letter)));
+                .orElseThrow(() -> Answers.invalid(key, letter, all.stream().map(ExtractColumnCandidate::letter)));
     }
 
-    private static Question question(ExtractColumn field, List<SourceColumn> rivals, @Nullable String answer) {
+    private static Question question(ExtractColumn field, List<ExtractColumnCandidate> rivals, @Nullable String answer) {
         Message label = Message.of("base.field." + field.name());
-        String names = rivals.stream().map(SourceColumn::name).collect(Collectors.joining(", "));
+        String names = rivals.stream().map(ExtractColumnCandidate::name).collect(Collectors.joining(", "));
         return new Question(
                 KEY + field.name(),
                 Message.of("base.question.column", label),
@@ -83,15 +83,15 @@ final class ExtractColumns {
                                         label,
                                         rivals.get(0).name(),
                                         names))
-                        .inColumns(rivals.stream().map(SourceColumn::index).toList()));
+                        .inColumns(rivals.stream().map(ExtractColumnCandidate::index).toList()));
     }
 
-    Optional<SourceColumn> find(ExtractColumn field) {
+    Optional<ExtractColumnCandidate> find(ExtractColumn field) {
         return Optional.ofNullable(chosen.get(field));
     }
 
     /** The column of the tax id, followed by those that fill its gaps. */
-    List<SourceColumn> taxIds() {
+    List<ExtractColumnCandidate> taxIds() {
         return taxIds;
     }
 

@@ -23,10 +23,10 @@ final class ExtractFile implements RowHandler, AutoCloseable {
 
     private final RowSpool spool = new RowSpool();
     private final BitSet needed = new BitSet();
-    private final List<SourceColumn> spooled = new ArrayList<>();
+    private final List<ExtractColumnCandidate> spooled = new ArrayList<>();
     private final ExtractHeadings headings;
     private final IntConsumer progress;
-    private Map<ExtractColumn, List<SourceColumn>> candidates = Map.of();
+    private Map<ExtractColumn, List<ExtractColumnCandidate>> candidates = Map.of();
     private List<ExtractColumn> missing = REQUIRED;
     private int titleRows;
 
@@ -41,11 +41,11 @@ final class ExtractFile implements RowHandler, AutoCloseable {
     }
 
     /** In order of preference. */
-    List<SourceColumn> candidates(ExtractColumn field) {
+    List<ExtractColumnCandidate> candidates(ExtractColumn field) {
         return candidates.getOrDefault(field, List.of());
     }
 
-    void forEachRow(Consumer<Function<SourceColumn, String>> action) {
+    void forEachRow(Consumer<Function<ExtractColumnCandidate, String>> action) {
         spool.forEach(cells -> action.accept(column -> cells.get(spooled.indexOf(column))));
     }
 
@@ -63,19 +63,19 @@ final class ExtractFile implements RowHandler, AutoCloseable {
     @Override
     public void row(Sheet.Line row) {
         if (!needed.isEmpty()) {
-            add(column -> SourceColumn.shorten(row.cell(column.index())));
+            add(column -> ExtractColumnCandidate.shorten(row.cell(column.index())));
         } else if (titleRows++ < Sheet.MOST_TITLES) {
             recognise(row);
         }
     }
 
-    private void add(Function<SourceColumn, String> cells) {
+    private void add(Function<ExtractColumnCandidate, String> cells) {
         boolean hasNit = false;
-        for (List<SourceColumn> columns : candidates.values()) {
-            SourceColumn first = columns.get(0);
+        for (List<ExtractColumnCandidate> columns : candidates.values()) {
+            ExtractColumnCandidate first = columns.get(0);
             String preferred = first.add(cells.apply(first), null);
             boolean filled = preferred != null;
-            for (SourceColumn other : columns.subList(1, columns.size())) {
+            for (ExtractColumnCandidate other : columns.subList(1, columns.size())) {
                 filled |= other.add(cells.apply(other), preferred) != null;
             }
             hasNit |= filled && first.kind().field() == ExtractColumn.NIT;
@@ -88,7 +88,7 @@ final class ExtractFile implements RowHandler, AutoCloseable {
     }
 
     private void recognise(Sheet.Line row) {
-        Map<ExtractColumn, List<SourceColumn>> found = headings.candidates(row);
+        Map<ExtractColumn, List<ExtractColumnCandidate>> found = headings.candidates(row);
         List<ExtractColumn> absent =
                 REQUIRED.stream().filter(it -> !found.containsKey(it)).toList();
         if (absent.isEmpty()) {

@@ -31,14 +31,14 @@ final class ExtractHeadings {
     }
 
     /** The candidates of each field in order of preference: accepted headings come before those that resemble one. */
-    Map<ExtractColumn, List<SourceColumn>> candidates(Sheet.Line row) {
-        Map<ExtractColumn, List<SourceColumn>> found = new EnumMap<>(ExtractColumn.class);
+    Map<ExtractColumn, List<ExtractColumnCandidate>> candidates(Sheet.Line row) {
+        Map<ExtractColumn, List<ExtractColumnCandidate>> found = new EnumMap<>(ExtractColumn.class);
         IntStream.range(0, row.width())
-                .mapToObj(it -> recognise(it, SourceColumn.shorten(row.cell(it))))
+                .mapToObj(it -> recognise(it, ExtractColumnCandidate.shorten(row.cell(it))))
                 .flatMap(Optional::stream)
-                .sorted(Comparator.comparing(SourceColumn::guessed).thenComparing(SourceColumn::kind))
+                .sorted(Comparator.comparing(ExtractColumnCandidate::guessed).thenComparing(ExtractColumnCandidate::kind))
                 .forEach(column -> {
-                    List<SourceColumn> same =
+                    List<ExtractColumnCandidate> same =
                             found.computeIfAbsent(column.kind().field(), it -> new ArrayList<>());
                     if (same.size() < MAX_CANDIDATES) {
                         same.add(column);
@@ -47,14 +47,14 @@ final class ExtractHeadings {
         return found;
     }
 
-    private Optional<SourceColumn> recognise(int index, String heading) {
+    private Optional<ExtractColumnCandidate> recognise(int index, String heading) {
         Matcher named = REVISION.matcher(NameNormaliser.of(heading));
         Integer revision = named.find() ? Integer.valueOf(named.group(1)) : null;
         String plain = named.replaceFirst("");
         ExtractColumn accepted = vocabulary.find(plain);
         return Optional.ofNullable(accepted)
                 .or(() -> resembled(plain))
-                .map(it -> new SourceColumn(index, heading, it, accepted == null, revision));
+                .map(it -> new ExtractColumnCandidate(index, heading, it, accepted == null, revision));
     }
 
     private static Optional<ExtractColumn> resembled(String plain) {

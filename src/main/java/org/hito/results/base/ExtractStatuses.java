@@ -31,11 +31,11 @@ final class ExtractStatuses {
 
     private final Map<String, Unknown> unknown = new LinkedHashMap<>();
     private final Map<String, RegistrationStatus> cache = new HashMap<>();
-    private final SourceColumn column;
+    private final ExtractColumnCandidate column;
     private final Answers answers;
 
     /** A column of free text is no list of statuses, so it raises no questions. */
-    ExtractStatuses(SourceColumn column, Answers answers) {
+    ExtractStatuses(ExtractColumnCandidate column, Answers answers) {
         this.column = column;
         this.answers = answers;
         column.texts().forEach((text, rows) -> {

@@ -119,7 +119,7 @@ public class LoadExtract {
     }
 
     BusinessBase count(Initiative initiative, UploadedExtract upload, Answers answers) {
-        ExtractReading reading = new ExtractReading(upload.file(), answers);
+        ExtractInterpreter reading = new ExtractInterpreter(upload.file(), answers);
         int revision = reading.revision(upload.ciiuRevision());
         ClusterScope scope = bases.scope(initiative);
         Set<Long> participants = BusinessBases.nits(bases.participants(initiative.id()));

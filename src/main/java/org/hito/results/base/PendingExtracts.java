@@ -39,7 +39,7 @@ public class PendingExtracts implements DisposableBean {
         }
 
         List<Question> questions() {
-            return new ExtractReading(upload.file(), answers).questions();
+            return new ExtractInterpreter(upload.file(), answers).questions();
         }
     }
 
@@ -84,7 +84,7 @@ public class PendingExtracts implements DisposableBean {
         Waiting waiting = take(initiative, id).orElseThrow(() -> new BadInput("problem.extract-expired"));
         boolean counted = false;
         try {
-            Answers answers = new Answers(fields).only(ExtractReading::isKey);
+            Answers answers = new Answers(fields).only(ExtractInterpreter::isKey);
             Waiting answered = new Waiting(waiting.upload, answers, clock.instant());
             boolean complete = answered.questions().stream().noneMatch(Question::open);
             waiting = answered;

@@ -104,7 +104,7 @@ public class ChangeBaseline implements FormCommand<Indicator, None> {
         UUID id = indicator.id();
         ChangeBaselineForm form = input.validate(ChangeBaselineForm.class, answers -> wrong(indicator, answers));
         UUID item = council.execute(question.about(indicator, form));
-        BaselineChange asked = new BaselineChange(
+        BaselineChange requested = new BaselineChange(
                 UUID.randomUUID(),
                 id,
                 form.read(),
@@ -113,17 +113,17 @@ public class ChangeBaseline implements FormCommand<Indicator, None> {
                 item,
                 BaselineChange.Status.PENDING);
         Instant now = clock.instant();
-        changes.add(asked, currentUser.person(), now);
+        changes.add(requested, currentUser.person(), now);
         auditLog.record(AuditEntry.of(AuditStream.initiative(indicator.initiative()), "results.baseline-change-asked")
                 .with("id", id.toString())
                 .with("indicator", indicator.name())
-                .with("baseline", asked.baseline().value())
-                .with("day", asked.baseline().on().toString())
-                .with("source", asked.baseline().source())
+                .with("baseline", requested.baseline().value())
+                .with("day", requested.baseline().on().toString())
+                .with("source", requested.baseline().source())
                 .with("targets", question.targets(form.targets()))
-                .with("allTargets", asked.auditTargets())
+                .with("allTargets", requested.auditTargets())
                 .with("item", item.toString())
-                .with("grounds", asked.grounds())
+                .with("grounds", requested.grounds())
                 .with("askedAt", now.toString()));
         return None.NONE;
     }

@@ -29,12 +29,12 @@ public class FirmComparisonTexts {
     }
 
     public String trust(ComparedFirms it) {
-        String words = text(
+        String sentence = text(
                 "results.comparison.reach." + it.reach(),
                 it.tookPart().firms(),
                 it.others().firms(),
                 FirmGroup.FEWEST);
-        return it.missing() > 0 ? words + " " + text("results.comparison.missing", it.missing()) : words;
+        return it.missing() > 0 ? sentence + " " + text("results.comparison.missing", it.missing()) : sentence;
     }
 
     private static String number(@Nullable BigDecimal value) {

@@ -292,7 +292,7 @@ final class ColumnProposal {
         List<Integer> candidates = indexes(free(it -> (it.isText() || it.isNamed(GROUP))
                 && !sheet.lines().isEmpty()
                 && !sheet.lines().get(0).cell(it.index()).isEmpty()));
-        return DividingColumns.find(sheet, key, candidates).stream()
+        return GroupingColumnFinder.find(sheet, key, candidates).stream()
                 .map(columns::get)
                 .toList();
     }

@@ -55,7 +55,7 @@ class MeasurementCheck {
 
     MeasurementPreview preview(UUID initiative, Mapping mapping) {
         MeasurementSchema schema = (MeasurementSchema) mapping.schema();
-        MeasurementTable table = schema.read(mapping.sheet());
+        ParsedMeasurementSheet table = schema.read(mapping.sheet());
         FirmLookup firms = new FirmLookup(table.values(), register);
         Map<UUID, List<Measurement>> stored = measurements.ofInitiative(initiative);
         Set<UUID> current = stored.values().stream()
@@ -68,22 +68,22 @@ class MeasurementCheck {
                 : stored.values().stream().flatMap(List::stream);
         Map<Slot, List<Measurement>> bySlot =
                 known.collect(Collectors.groupingBy(it -> new Slot(it.indicator(), it.on())));
-        Findings findings = new Findings();
+        MeasurementImportWarnings measurementImportWarnings = new MeasurementImportWarnings();
         List<CheckedValue> values = SeriesCheck.of(
                 table.values().stream()
                         .map(it -> check(it, firms.find(it.cell()), schema.indicators(), bySlot, current))
                         .toList(),
                 stored,
-                findings);
+                measurementImportWarnings);
         if (values.stream().anyMatch(it -> it.firm() != null)) {
             table.values().stream()
                     .filter(it -> !it.cell().isOfFirm())
-                    .forEach(it -> findings.add(Findings.Kind.WITHOUT_FIRM, it.row()));
+                    .forEach(it -> measurementImportWarnings.add(MeasurementImportWarnings.Kind.WITHOUT_FIRM, it.row()));
         }
         return new MeasurementPreview(
                 mapping,
                 values,
-                Stream.concat(findings.remarks().stream(), table.remarks().stream())
+                Stream.concat(measurementImportWarnings.remarks().stream(), table.remarks().stream())
                         .toList());
     }
 

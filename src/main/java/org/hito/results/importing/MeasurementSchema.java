@@ -39,7 +39,7 @@ public final class MeasurementSchema implements ImportSchema {
     private final IndicatorNames indicators;
     private final MeasurementHeadings headings;
     private final ImportTarget target;
-    private final Map<MappedSheet, MeasurementTable> tables = new HashMap<>();
+    private final Map<MappedSheet, ParsedMeasurementSheet> tables = new HashMap<>();
 
     public MeasurementSchema(MessageSource texts, List<Indicator> known) {
         indicators = new IndicatorNames(known);
@@ -57,8 +57,8 @@ public final class MeasurementSchema implements ImportSchema {
                 headings.vocabulary());
     }
 
-    public MeasurementTable read(MappedSheet sheet) {
-        return tables.computeIfAbsent(sheet, it -> new MeasurementTable(it, headings, indicators));
+    public ParsedMeasurementSheet read(MappedSheet sheet) {
+        return tables.computeIfAbsent(sheet, it -> new ParsedMeasurementSheet(it, headings, indicators));
     }
 
     IndicatorNames indicators() {

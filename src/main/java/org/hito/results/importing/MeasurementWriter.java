@@ -71,7 +71,7 @@ class MeasurementWriter {
      * @return the id of the import; null if there is no value
      */
     @Nullable
-    UUID write(TextImport source, List<CheckedValue> values) {
+    UUID write(MeasurementTextImport source, List<CheckedValue> values) {
         if (values.isEmpty()) {
             return null;
         }

@@ -50,7 +50,7 @@ final class SeriesCheck {
                 : UsualRange.around(amounts(series));
     }
 
-    static List<CheckedValue> of(List<CheckedValue> values, Map<UUID, List<Measurement>> stored, Findings findings) {
+    static List<CheckedValue> of(List<CheckedValue> values, Map<UUID, List<Measurement>> stored, MeasurementImportWarnings measurementImportWarnings) {
         Map<SeriesKey, SeriesCheck> checks = values.stream()
                 .filter(it -> !it.invalid())
                 .collect(Collectors.groupingBy(
@@ -62,33 +62,33 @@ final class SeriesCheck {
                     value.invalid()
                             ? value
                             : Objects.requireNonNull(checks.get(SeriesKey.of(value)))
-                                    .check(value, findings));
+                                    .check(value, measurementImportWarnings));
         }
         return checked;
     }
 
-    private CheckedValue check(CheckedValue value, Findings findings) {
+    private CheckedValue check(CheckedValue value, MeasurementImportWarnings measurementImportWarnings) {
         LocalDate day = value.measurement().day();
         int row = value.read().row();
         if (conflicts.contains(day)) {
-            findings.add(Findings.Kind.CONFLICTING, row);
+            measurementImportWarnings.add(MeasurementImportWarnings.Kind.CONFLICTING, row);
             return value.with(
                     CheckedValue.Outcome.INVALID,
                     List.of(new FieldError("day", "option", Map.of("kind", "measured-twice"))));
         }
         if (!value.ready()) {
-            findings.add(Findings.Kind.UNCHANGED, row);
+            measurementImportWarnings.add(MeasurementImportWarnings.Kind.UNCHANGED, row);
             return value;
         }
         if (!seen.add(day)) {
-            findings.add(Findings.Kind.REPEATED, row);
+            measurementImportWarnings.add(MeasurementImportWarnings.Kind.REPEATED, row);
             return value.with(CheckedValue.Outcome.REPEATED, List.of());
         }
         if (value.replaced() != null) {
-            findings.add(Findings.Kind.REPLACES, row);
+            measurementImportWarnings.add(MeasurementImportWarnings.Kind.REPLACES, row);
         }
         if (usual.excludes(value.measurement().value())) {
-            findings.add(Findings.Kind.OUTLIER, row);
+            measurementImportWarnings.add(MeasurementImportWarnings.Kind.OUTLIER, row);
             return value.asOutlier();
         }
         return value;

@@ -45,14 +45,14 @@ final class ValueCells {
 
     private final MappedSheet mapped;
     private final MeasurementHeadings headings;
-    private final Findings findings;
+    private final MeasurementImportWarnings measurementImportWarnings;
     private final Map<Integer, List<Cell>> labels = new HashMap<>();
     private final Map<List<Cell>, Cell> periods = new HashMap<>();
 
-    ValueCells(MappedSheet mapped, MeasurementHeadings headings, Findings findings) {
+    ValueCells(MappedSheet mapped, MeasurementHeadings headings, MeasurementImportWarnings measurementImportWarnings) {
         this.mapped = mapped;
         this.headings = headings;
-        this.findings = findings;
+        this.measurementImportWarnings = measurementImportWarnings;
     }
 
     static List<Integer> valueColumns(MappedSheet mapped) {
@@ -83,7 +83,7 @@ final class ValueCells {
         for (int index = 0; index < mapped.sheet().lines().size(); index++) {
             Sheet.Line line = mapped.sheet().lines().get(index);
             if (kindsOfRow.stream().map(line::cell).anyMatch(headings::excludesRow)) {
-                findings.add(Findings.Kind.NOT_MEASURED, line.number());
+                measurementImportWarnings.add(MeasurementImportWarnings.Kind.NOT_MEASURED, line.number());
                 continue;
             }
             int before = cells.size();
@@ -98,7 +98,7 @@ final class ValueCells {
                 }
             }
             if (marked || cells.size() == before) {
-                findings.add(Findings.Kind.NO_VALUE, line.number());
+                measurementImportWarnings.add(MeasurementImportWarnings.Kind.NO_VALUE, line.number());
             }
             if (cells.size() > MAX_VALUES) {
                 throw new TooLarge("problem.measurement-count", MAX_VALUES);
@@ -132,7 +132,7 @@ final class ValueCells {
         if (captions.size() != 2 || !captions.remove("") || periodCount < sources.size()) {
             return sources;
         }
-        findings.caption(captions.iterator().next());
+        measurementImportWarnings.caption(captions.iterator().next());
         return sources.stream()
                 .map(it -> new Source(it.column(), it.series(), "", it.period(), it.unit()))
                 .toList();
@@ -238,8 +238,8 @@ final class ValueCells {
         for (int i = 1; i < cells.size(); i++) {
             if (cells.get(i).blank()) {
                 cells.set(i, cells.get(i - 1).asCopy());
-                findings.add(
-                        Findings.Kind.FILLED_DOWN, mapped.sheet().lines().get(i).number());
+                measurementImportWarnings.add(
+                        MeasurementImportWarnings.Kind.FILLED_DOWN, mapped.sheet().lines().get(i).number());
             }
         }
         return cells;

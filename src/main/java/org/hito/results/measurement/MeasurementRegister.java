@@ -33,7 +33,7 @@ class MeasurementRegister {
 
     private final Indicators indicators;
     private final Measurements measurements;
-    private final MeasurementDoubts doubts;
+    private final MeasurementPlausibilityCheck doubts;
     private final LateMeasurements late;
     private final TeamAccess team;
     private final CommunityCalendar calendar;
@@ -42,7 +42,7 @@ class MeasurementRegister {
     MeasurementRegister(
             Indicators indicators,
             Measurements measurements,
-            MeasurementDoubts doubts,
+            MeasurementPlausibilityCheck doubts,
             LateMeasurements late,
             TeamAccess team,
             CommunityCalendar calendar,

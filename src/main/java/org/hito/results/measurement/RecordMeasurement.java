@@ -57,7 +57,7 @@ public class RecordMeasurement implements FormCommand<Indicator, Measurement> {
     private final JsonMapper json;
     private final TeamAccess access;
     private final Indicators indicators;
-    private final MeasurementDoubts doubts;
+    private final MeasurementPlausibilityCheck doubts;
 
     RecordMeasurement(
             Measurements measurements,
@@ -70,7 +70,7 @@ public class RecordMeasurement implements FormCommand<Indicator, Measurement> {
             JsonMapper json,
             TeamAccess access,
             Indicators indicators,
-            MeasurementDoubts doubts) {
+            MeasurementPlausibilityCheck doubts) {
         this.measurements = measurements;
         this.corrections = corrections;
         this.late = late;

@@ -29,13 +29,13 @@ public record IndicatorValueRow(
 
     /** Returns the rows of all series in date order. */
     static List<IndicatorValueRow> of(List<Series> all, List<Measurement> measurements) {
-        List<IndicatorValueRow> told = new ArrayList<>();
+        List<IndicatorValueRow> rows = new ArrayList<>();
         for (Series series : all) {
             LocalDate end = IndicatorChart.end(all, series);
             Baseline baseline = series.baseline();
             if (baseline != null) {
                 Kind kind = series.number() == 1 ? Kind.BASELINE : Kind.ANOTHER_BASELINE;
-                told.add(new IndicatorValueRow(
+                rows.add(new IndicatorValueRow(
                         null, kind, baseline.on(), baseline.value(), baseline.source(), List.of()));
             }
             measurements.stream()
@@ -47,9 +47,9 @@ public record IndicatorValueRow(
                             it.value(),
                             it.source(),
                             it.evidence()))
-                    .forEach(told::add);
+                    .forEach(rows::add);
         }
-        told.sort(Comparator.comparing(IndicatorValueRow::on));
-        return told;
+        rows.sort(Comparator.comparing(IndicatorValueRow::on));
+        return rows;
     }
 }

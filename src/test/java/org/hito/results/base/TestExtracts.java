@@ -26,14 +26,14 @@ final class TestExtracts {
 
     private TestExtracts() {}
 
-    static <T> T read(String csv, Map<String, String> answers, Function<ExtractReading, T> result) {
+    static <T> T read(String csv, Map<String, String> answers, Function<ExtractInterpreter, T> result) {
         return read(new ByteArrayResource(csv.getBytes(StandardCharsets.UTF_8)), answers, result);
     }
 
-    static <T> T read(Resource file, Map<String, String> answers, Function<ExtractReading, T> result) {
+    static <T> T read(Resource file, Map<String, String> answers, Function<ExtractInterpreter, T> result) {
         try (ExtractFile extract = new ExtractFile(new ExtractHeadings(TEXTS), percent -> {})) {
             new SheetStreamer(new SheetReader()).read("extract", file, extract);
-            return result.apply(new ExtractReading(extract, new Answers(answers)));
+            return result.apply(new ExtractInterpreter(extract, new Answers(answers)));
         }
     }
 }

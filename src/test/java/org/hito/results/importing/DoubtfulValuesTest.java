@@ -36,7 +36,7 @@ class DoubtfulValuesTest {
 
         Mapping mapping = Mapping.of(
                 schema, List.of(new SheetReader().open("a.csv", text.getBytes(StandardCharsets.UTF_8))), Answers.NONE);
-        MeasurementTable table = schema.read(mapping.sheet());
+        ParsedMeasurementSheet table = schema.read(mapping.sheet());
 
         assertThat(table.values()).hasSize(2);
         assertThat(table.remarks())

@@ -19,11 +19,11 @@ import org.springframework.web.bind.annotation.RestController;
 class ComparisonApi {
 
     private final CompareFirms compare;
-    private final FirmComparisonTexts words;
+    private final FirmComparisonTexts comparisonTexts;
 
-    ComparisonApi(CompareFirms compare, FirmComparisonTexts words) {
+    ComparisonApi(CompareFirms compare, FirmComparisonTexts comparisonTexts) {
         this.compare = compare;
-        this.words = words;
+        this.comparisonTexts = comparisonTexts;
     }
 
     /**
@@ -54,13 +54,13 @@ class ComparisonApi {
     ComparisonJson of(@PathVariable String id, @RequestParam(required = false) @Nullable Integer year) {
         UUID initiative = Ids.ofInitiative(id);
         List<Integer> years = compare.years(initiative);
-        Integer asked = year == null ? years.stream().findFirst().orElse(null) : year;
+        Integer selectedYear = year == null ? years.stream().findFirst().orElse(null) : year;
         return new ComparisonJson(
                 years,
-                asked,
-                asked == null || !years.contains(asked)
+                selectedYear,
+                selectedYear == null || !years.contains(selectedYear)
                         ? List.of()
-                        : compare.of(initiative, asked).stream()
+                        : compare.of(initiative, selectedYear).stream()
                                 .map(it -> new ComparedJson(
                                         it.indicator().id(),
                                         it.indicator().name(),
@@ -69,7 +69,7 @@ class ComparisonApi {
                                         it.others(),
                                         it.missing(),
                                         it.reach(),
-                                        words.trust(it)))
+                                        comparisonTexts.trust(it)))
                                 .toList());
     }
 }

@@ -18,12 +18,12 @@ import org.springframework.web.bind.annotation.RequestParam;
 class ComparisonPages {
 
     private final CompareFirms compare;
-    private final FirmComparisonTexts words;
+    private final FirmComparisonTexts comparisonTexts;
     private final InitiativeFrames frames;
 
-    ComparisonPages(CompareFirms compare, FirmComparisonTexts words, InitiativeFrames frames) {
+    ComparisonPages(CompareFirms compare, FirmComparisonTexts comparisonTexts, InitiativeFrames frames) {
         this.compare = compare;
-        this.words = words;
+        this.comparisonTexts = comparisonTexts;
         this.frames = frames;
     }
 
@@ -38,7 +38,7 @@ class ComparisonPages {
         model.addAttribute("years", years);
         model.addAttribute("year", shown);
         model.addAttribute("all", shown == null ? List.of() : compare.of(initiative, shown));
-        model.addAttribute("words", words);
+        model.addAttribute("words", comparisonTexts);
         return "results/comparison";
     }
 }

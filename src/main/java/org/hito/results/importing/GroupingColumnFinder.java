@@ -11,11 +11,11 @@ import org.hito.spreadsheet.table.Sheet;
  * Finds the text columns, such as a country, that split an uploaded sheet of measurements into groups. Without them, many
  * rows would have the same indicator and date.
  */
-final class DividingColumns {
+final class GroupingColumnFinder {
 
     private static final int MAX_COLUMNS = 3;
 
-    private DividingColumns() {}
+    private GroupingColumnFinder() {}
 
     /** @param key the columns that already tell rows apart */
     static List<Integer> find(Sheet sheet, List<Integer> key, List<Integer> candidates) {

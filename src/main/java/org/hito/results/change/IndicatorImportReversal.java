@@ -18,7 +18,7 @@ import org.springframework.stereotype.Component;
 
 /** Annuls imported indicators, except those with measurements or targets that did not come from the import. */
 @Component
-class IndicatorReversal implements ImportReversal {
+class IndicatorImportReversal implements ImportReversal {
 
     private final ImportedRecordAnnuller unchanged;
     private final Indicators indicators;
@@ -26,7 +26,7 @@ class IndicatorReversal implements ImportReversal {
     private final FirmValues firmValues;
     private final History history;
 
-    IndicatorReversal(
+    IndicatorImportReversal(
             ImportedRecordAnnuller unchanged,
             Indicators indicators,
             Measurements measurements,

@@ -14,14 +14,14 @@ import org.springframework.stereotype.Component;
 
 /** Annuls imported measurements in bulk. A value of the same day that one of them replaced is still stored, and counts again. */
 @Component
-class MeasurementReversal implements ImportReversal {
+class MeasurementImportReversal implements ImportReversal {
 
     private final RowCorrections register;
     private final Indicators indicators;
     private final LateMeasurements late;
     private final ImportProgress progress;
 
-    MeasurementReversal(
+    MeasurementImportReversal(
             RowCorrections measurementCorrectionRegister,
             Indicators indicators,
             LateMeasurements late,

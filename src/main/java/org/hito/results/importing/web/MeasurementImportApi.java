@@ -20,7 +20,7 @@ import org.hito.results.importing.MeasurementImporter;
 import org.hito.results.importing.MeasurementPreview;
 import org.hito.results.importing.MeasurementSchema;
 import org.hito.results.importing.MeasurementText;
-import org.hito.results.importing.RecordValidLines;
+import org.hito.results.importing.RecordValidMeasurementLines;
 import org.hito.results.importing.SheetValue;
 import org.hito.results.measurement.RecordMeasurementForm;
 import org.hito.spreadsheet.mapping.Answers;
@@ -45,11 +45,11 @@ import org.springframework.web.multipart.MultipartFile;
 /** The REST endpoints that preview the measurements in an uploaded file or a text. Nothing is stored. */
 @RestController
 @RequestMapping("/api/initiatives/{id}/measurements")
-class LinesApi {
+class MeasurementImportApi {
     private final MeasurementImporter importer;
     private final MessageSource messages;
 
-    LinesApi(MeasurementImporter importer, MessageSource messages) {
+    MeasurementImportApi(MeasurementImporter importer, MessageSource messages) {
         this.importer = importer;
         this.messages = messages;
     }
@@ -132,7 +132,7 @@ class LinesApi {
     @Operation(operationId = "lines_look", summary = "Preview the measurements in pasted text")
     LinesPreview look(
             @PathVariable String id,
-            @RequestBody RecordValidLines.RecordValidLinesRequest sent,
+            @RequestBody RecordValidMeasurementLines.RecordValidLinesRequest sent,
             @ParameterObject @ModelAttribute ImportOptions options,
             @ParameterObject @ModelAttribute Choices choices,
             Locale locale) {

@@ -28,15 +28,15 @@ import org.jspecify.annotations.Nullable;
  * The measurements parsed from an uploaded sheet whose columns have been mapped, with the questions and warnings about them.
  * It uses no database.
  */
-public final class MeasurementTable {
+public final class ParsedMeasurementSheet {
     private final MappedSheet mapped;
-    private final Findings findings = new Findings();
+    private final MeasurementImportWarnings measurementImportWarnings = new MeasurementImportWarnings();
     private final List<SheetValue> values = new ArrayList<>();
     private final List<Question> questions = new ArrayList<>();
 
-    MeasurementTable(MappedSheet mapped, MeasurementHeadings headings, IndicatorNames indicators) {
+    ParsedMeasurementSheet(MappedSheet mapped, MeasurementHeadings headings, IndicatorNames indicators) {
         this.mapped = mapped;
-        ValueCells table = new ValueCells(mapped, headings, findings);
+        ValueCells table = new ValueCells(mapped, headings, measurementImportWarnings);
         List<ValueCell> cells = table.read();
         List<Integer> dateColumns = Stream.of(DAY, PERIOD_VALUES)
                 .flatMap(it -> mapped.columns(it.name()).stream())
@@ -45,20 +45,20 @@ public final class MeasurementTable {
         SeriesChoice series = new SeriesChoice(cells, indicators, mapped.answers());
         questions.addAll(series.questions());
         questions.addAll(mapped.dateQuestions(dateColumns, dates));
-        SplitNumbers.rows(mapped).forEach(it -> findings.add(Findings.Kind.SPLIT_NUMBER, it));
+        SplitNumbers.rows(mapped).forEach(it -> measurementImportWarnings.add(MeasurementImportWarnings.Kind.SPLIT_NUMBER, it));
         Map<Cell, Reading<DateRange>> days = new HashMap<>();
         Function<Cell, Reading<DateRange>> periods = it -> days.computeIfAbsent(it, dates::read);
         boolean inherits = cells.stream().anyMatch(it -> it.period().copy());
         InheritedYears years = new InheritedYears(inherits ? table.places() : Stream.empty(), periods);
         for (ValueCell cell : cells) {
             if (series.skips(cell)) {
-                findings.add(Findings.Kind.SERIES_SKIPPED, cell.row());
+                measurementImportWarnings.add(MeasurementImportWarnings.Kind.SERIES_SKIPPED, cell.row());
             } else {
                 add(cell, series.indicator(cell), periods.apply(years.isDoubtful(cell) ? Cell.EMPTY : cell.period()));
             }
         }
         AlternativeDateColumns.outsideTheirMonth(mapped, headings, values)
-                .forEach(it -> findings.add(Findings.Kind.OTHER_PERIOD, it));
+                .forEach(it -> measurementImportWarnings.add(MeasurementImportWarnings.Kind.OTHER_PERIOD, it));
     }
 
     /** Periods without a value also show how the others are written. */
@@ -83,15 +83,15 @@ public final class MeasurementTable {
                 .read(cell.amount().copy() ? Cell.EMPTY : cell.amount(), indicator == null ? "" : indicator.unit());
         values.add(new SheetValue(cell, indicator, day, amount));
         if (amount.rounded()) {
-            findings.add(Findings.Kind.ROUNDED, cell.row());
+            measurementImportWarnings.add(MeasurementImportWarnings.Kind.ROUNDED, cell.row());
         }
         if (amount.marked() || day.marked()) {
-            findings.add(Findings.Kind.MARKED, cell.row());
+            measurementImportWarnings.add(MeasurementImportWarnings.Kind.MARKED, cell.row());
         }
         if (indicator != null
                 && (!isSameUnit(cell.unit(), indicator.unit())
                         || QuantityParser.hasOtherSymbol(cell.amount().text(), indicator.unit()))) {
-            findings.add(Findings.Kind.OTHER_UNIT, cell.row());
+            measurementImportWarnings.add(MeasurementImportWarnings.Kind.OTHER_UNIT, cell.row());
         }
     }
 
@@ -111,6 +111,6 @@ public final class MeasurementTable {
     }
 
     List<Remark> remarks() {
-        return findings.remarks();
+        return measurementImportWarnings.remarks();
     }
 }

@@ -11,12 +11,12 @@ import org.springframework.stereotype.Component;
 
 /** Warns about a measurement that is outside the {@link UsualRange} of its series. */
 @Component
-class MeasurementDoubts {
+class MeasurementPlausibilityCheck {
 
     private final Measurements measurements;
     private final PlausibilityWarnings plausibilityWarnings;
 
-    MeasurementDoubts(Measurements measurements, PlausibilityWarnings plausibilityWarnings) {
+    MeasurementPlausibilityCheck(Measurements measurements, PlausibilityWarnings plausibilityWarnings) {
         this.measurements = measurements;
         this.plausibilityWarnings = plausibilityWarnings;
     }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Interprets the columns and statuses of an uploaded mercantile register extract, using the user's answers to questions
  * about it. An unanswered question gets its default.
  */
-final class ExtractReading {
+final class ExtractInterpreter {
 
     private static final String CHECK_DIGIT = "checkDigit";
 
@@ -30,7 +30,7 @@ final class ExtractReading {
     private final ExtractStatuses statuses;
     private final @Nullable CheckDigit checkDigit;
 
-    ExtractReading(ExtractFile file, Answers answers) {
+    ExtractInterpreter(ExtractFile file, Answers answers) {
         answers.values().keySet().stream().filter(it -> !isKey(it)).findFirst().ifPresent(it -> {
             throw new BadInput("problem.extract-answer", it);
         });
@@ -49,7 +49,7 @@ final class ExtractReading {
     /** The open and the answered ones. The choice of a column can raise further questions about its cells. */
     List<Question> questions() {
         List<Question> questions = new ArrayList<>(columns.questions());
-        SourceColumn nit = columns.taxIds().get(0);
+        ExtractColumnCandidate nit = columns.taxIds().get(0);
         if (nit.taxIds().checkDigit() == CheckDigit.UNCERTAIN) {
             questions.add(checkDigitQuestion(nit));
         }
@@ -57,7 +57,7 @@ final class ExtractReading {
         return questions;
     }
 
-    private Question checkDigitQuestion(SourceColumn nit) {
+    private Question checkDigitQuestion(ExtractColumnCandidate nit) {
         String example = nit.taxIds().example();
         return new Question(
                 CHECK_DIGIT,
@@ -86,7 +86,7 @@ final class ExtractReading {
 
     /** @param stated by the user; it must not contradict the heading of the codes */
     int revision(@Nullable Integer stated) {
-        SourceColumn codes = columns.find(ExtractColumn.ACTIVITY).orElseThrow();
+        ExtractColumnCandidate codes = columns.find(ExtractColumn.ACTIVITY).orElseThrow();
         Integer named = codes.revision();
         if (named == null) {
             return stated == null ? ClusterScope.REVISION : stated;
@@ -118,12 +118,12 @@ final class ExtractReading {
         return counter.result();
     }
 
-    private Optional<String> value(ExtractColumn field, Function<SourceColumn, String> cells) {
+    private Optional<String> value(ExtractColumn field, Function<ExtractColumnCandidate, String> cells) {
         return columns.find(field).map(cells).flatMap(field::value);
     }
 
-    private @Nullable Long nit(Function<SourceColumn, String> cells) {
-        for (SourceColumn column : columns.taxIds()) {
+    private @Nullable Long nit(Function<ExtractColumnCandidate, String> cells) {
+        for (ExtractColumnCandidate column : columns.taxIds()) {
             CheckDigit verdict =
                     checkDigit != null && column.equals(columns.taxIds().get(0))
                             ? checkDigit

@@ -20,10 +20,10 @@ import org.hito.results.importing.CheckedValue;
 import org.hito.results.importing.MeasurementImporter;
 import org.hito.results.importing.MeasurementPreview;
 import org.hito.results.importing.MeasurementText;
-import org.hito.results.importing.RecordLines;
-import org.hito.results.importing.RecordValidLines;
+import org.hito.results.importing.RecordMeasurementLines;
+import org.hito.results.importing.RecordValidMeasurementLines;
 import org.hito.results.importing.SheetValue;
-import org.hito.results.importing.TextImport;
+import org.hito.results.importing.MeasurementTextImport;
 import org.hito.results.indicator.Indicators;
 import org.hito.spreadsheet.mapping.MappingSummary;
 import org.hito.spreadsheet.upload.Imports;
@@ -48,7 +48,7 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 /** The pages that upload, preview and confirm an import of measurements. */
 @Controller
 @RequestMapping("/initiatives/{id}/results/lines")
-class LinesPages {
+class MeasurementImportPages {
     /** A longer text is better corrected in the file, and might exceed the size limit of a form. */
     private static final int MAX_EDITABLE = 2_000;
 
@@ -62,7 +62,7 @@ class LinesPages {
     private final MessageSource messages;
     private final Commands commands;
 
-    LinesPages(
+    MeasurementImportPages(
             MeasurementImporter importer,
             UploadForm form,
             UploadStore uploads,
@@ -160,7 +160,7 @@ class LinesPages {
     String recordAll(@PathVariable String id, @ModelAttribute Confirmation sent, RedirectAttributes flash) {
         UUID initiative = Ids.ofInitiative(id);
         return confirm(initiative, sent, flash, (target, text) -> commands.run(
-                        RecordLines.class, target, new RecordLines.RecordLinesRequest(text, null))
+                        RecordMeasurementLines.class, target, new RecordMeasurementLines.RecordLinesRequest(text, null))
                 .recorded());
     }
 
@@ -168,7 +168,7 @@ class LinesPages {
     String recordValid(@PathVariable String id, @ModelAttribute Confirmation sent, RedirectAttributes flash) {
         UUID initiative = Ids.ofInitiative(id);
         return confirm(initiative, sent, flash, (target, text) -> commands.run(
-                        RecordValidLines.class, target, new RecordValidLines.RecordValidLinesRequest(text, null))
+                        RecordValidMeasurementLines.class, target, new RecordValidMeasurementLines.RecordValidLinesRequest(text, null))
                 .recorded());
     }
 
@@ -184,7 +184,7 @@ class LinesPages {
             flash.addFlashAttribute("noticeTone", "warm");
             return "redirect:" + importer.previewPath(initiative, upload);
         }
-        Target target = Target.of(initiative).with(TextImport.FILE_NAME, uploads.fileName(upload));
+        Target target = Target.of(initiative).with(MeasurementTextImport.FILE_NAME, uploads.fileName(upload));
         Object[] count = {command.applyAsInt(target, text)};
         uploads.delete(upload);
         flash.addFlashAttribute(

@@ -26,16 +26,16 @@ import org.springframework.context.MessageSource;
 
 /** Records the measurements in the valid lines of a text, and returns the other lines so that they can be corrected. */
 @CommandRoute(
-        name = RecordLines.NAME,
+        name = RecordMeasurementLines.NAME,
         summary = "Record the valid lines of measurements and return the others",
         page = "/initiatives/{id}/results/lines/right",
         api = "POST /api/initiatives/{id}/measurements/right",
         query = {"decimal", "dateOrder", "periodKind", "indicator", "series", "valueColumn"},
         operation = "lines_right",
         customPage = true)
-public class RecordValidLines
+public class RecordValidMeasurementLines
         implements InputCommand<
-                TextImport, RecordValidLines.RecordValidLinesRequest, RecordValidLines.PartialImportResult> {
+                MeasurementTextImport, RecordValidMeasurementLines.RecordValidLinesRequest, RecordValidMeasurementLines.PartialImportResult> {
 
     /** @param others unknown keys */
     @Schema(name = "SentText")
@@ -61,7 +61,7 @@ public class RecordValidLines
     private final TeamAccess access;
     private final MessageSource texts;
 
-    RecordValidLines(
+    RecordValidMeasurementLines(
             MeasurementImporter importer,
             MeasurementWriter writer,
             SheetReader reader,
@@ -75,12 +75,12 @@ public class RecordValidLines
     }
 
     @Override
-    public Permission permission(TextImport subject) {
+    public Permission permission(MeasurementTextImport subject) {
         return access.permission(subject.initiative());
     }
 
     @Override
-    public PartialImportResult execute(TextImport subject, RecordValidLinesRequest input, InputCheck check) {
+    public PartialImportResult execute(MeasurementTextImport subject, RecordValidLinesRequest input, InputCheck check) {
         check.validate();
         String text = Objects.requireNonNullElse(input.text(), "");
         MeasurementPreview preview = importer.readText(subject.initiative().id(), text, subject.answers());

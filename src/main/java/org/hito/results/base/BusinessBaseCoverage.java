@@ -14,7 +14,7 @@ import org.springframework.stereotype.Component;
  * initiative today. One query covers several initiatives; the caller checks who may see them.
  */
 @Component
-public class BaseCoverage {
+public class BusinessBaseCoverage {
 
     /**
      * @param initiative null for all initiatives together, where each firm counts once
@@ -49,7 +49,7 @@ public class BaseCoverage {
 
     private final JdbcClient jdbc;
 
-    BaseCoverage(JdbcClient jdbc) {
+    BusinessBaseCoverage(JdbcClient jdbc) {
         this.jdbc = jdbc;
     }
 

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * A column of an uploaded mercantile register extract that might hold a field such as the tax id, with a summary of its
  * cells. The summary has a fixed maximum size.
  */
-final class SourceColumn {
+final class ExtractColumnCandidate {
 
     private static final int MAX_TEXT = 120;
     private static final int MAX_TEXTS = 60;
@@ -34,7 +34,7 @@ final class SourceColumn {
      * @param guessed whether the heading only resembles an accepted one
      * @param revision the CIIU revision that the heading names
      */
-    SourceColumn(int index, String heading, ExtractColumn kind, boolean guessed, @Nullable Integer revision) {
+    ExtractColumnCandidate(int index, String heading, ExtractColumn kind, boolean guessed, @Nullable Integer revision) {
         this.index = index;
         this.heading = heading;
         this.kind = kind;

@@ -33,7 +33,7 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.io.ClassPathResource;
 
 /** Files and layouts give the values that they mean, and so does the text that their preview returns. */
-class MeasurementTableTest {
+class ParsedMeasurementSheetTest {
     private static final MessageSource TEXTS = MessageBundles.of("i18n/results");
 
     private final SheetReader reader = new SheetReader();
@@ -184,7 +184,7 @@ class MeasurementTableTest {
     @Test
     void reads_published_numbers_and_names_errors() throws IOException {
         Mapping mapping = file("number-forms.csv");
-        MeasurementTable table = schema.read(mapping.sheet());
+        ParsedMeasurementSheet table = schema.read(mapping.sheet());
 
         assertThat(values(mapping))
                 .containsExactly(

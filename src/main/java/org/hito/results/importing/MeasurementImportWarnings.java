@@ -14,7 +14,7 @@ import org.hito.spreadsheet.mapping.RowRanges;
  * Collects the warnings of a measurement import with the rows that each applies to, so that each is reported once with a
  * count.
  */
-final class Findings {
+final class MeasurementImportWarnings {
 
     /** The names are the codes of the warnings in the API. */
     enum Kind {

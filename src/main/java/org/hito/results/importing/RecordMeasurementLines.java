@@ -23,14 +23,14 @@ import org.springframework.context.MessageSource;
 
 /** Records the measurements in a text: all of them, or none if one is invalid. */
 @CommandRoute(
-        name = RecordLines.NAME,
+        name = RecordMeasurementLines.NAME,
         summary = "Record several measurements, or none if one is invalid",
         page = "/initiatives/{id}/results/lines",
         api = "POST /api/initiatives/{id}/measurements",
         query = {"decimal", "dateOrder", "periodKind", "indicator", "series", "valueColumn"},
         operation = "indicator_lines",
         customPage = true)
-public class RecordLines implements InputCommand<TextImport, RecordLines.RecordLinesRequest, RecordLines.Recorded> {
+public class RecordMeasurementLines implements InputCommand<MeasurementTextImport, RecordMeasurementLines.RecordLinesRequest, RecordMeasurementLines.Recorded> {
     static final String NAME = "record-lines";
 
     /**
@@ -58,7 +58,7 @@ public class RecordLines implements InputCommand<TextImport, RecordLines.RecordL
     private final InputChecks checks;
     private final MessageSource texts;
 
-    RecordLines(
+    RecordMeasurementLines(
             MeasurementImporter importer,
             MeasurementWriter writer,
             TeamAccess access,
@@ -72,18 +72,18 @@ public class RecordLines implements InputCommand<TextImport, RecordLines.RecordL
     }
 
     @Override
-    public Permission permission(TextImport subject) {
+    public Permission permission(MeasurementTextImport subject) {
         return access.permission(subject.initiative());
     }
 
     @Override
-    public Recorded execute(TextImport subject, RecordLinesRequest input, InputCheck check) {
+    public Recorded execute(MeasurementTextImport subject, RecordLinesRequest input, InputCheck check) {
         check.validate();
         MeasurementPreview preview = importer.readText(subject.initiative().id(), input.text(), subject.answers());
         checks.reject(
                 NAME,
                 preview.values().stream()
-                        .flatMap(RecordLines::errorsByLine)
+                        .flatMap(RecordMeasurementLines::errorsByLine)
                         .distinct()
                         .toList());
         List<CheckedValue> ready = preview.ready();

@@ -21,14 +21,14 @@ import org.springframework.core.io.ByteArrayResource;
 import org.springframework.core.io.ClassPathResource;
 
 /** The questions that an extract raises, and what their answers change. */
-class ExtractReadingTest {
+class ExtractInterpreterTest {
 
     private static final String HEADINGS = "nit;estado;ciiu;camara;ultimo_ano_renovado\n";
 
     @Test
     void aChambersExportHasItsCheckDigitsAndItsOwnStatuses() {
         ClassPathResource file = new ClassPathResource("spreadsheets/chamber-extract.csv");
-        assertThat(TestExtracts.read(file, Map.of(), ExtractReading::questions))
+        assertThat(TestExtracts.read(file, Map.of(), ExtractInterpreter::questions))
                 .extracting(Question::key)
                 .containsExactly("status.MA", "status.IA");
 
@@ -56,7 +56,7 @@ class ExtractReadingTest {
         "NIT;Estado;CIIU, Total;4 empresas;, ''"
     })
     void onlyTwoPossibleReadingsRaiseAQuestion(String headings, String row, String expected) {
-        List<Question> questions = TestExtracts.read(headings + "\n" + row, Map.of(), ExtractReading::questions);
+        List<Question> questions = TestExtracts.read(headings + "\n" + row, Map.of(), ExtractInterpreter::questions);
 
         assertThat(questions.stream().map(Question::key).collect(Collectors.joining(" ")))
                 .isEqualTo(expected);
@@ -81,7 +81,7 @@ class ExtractReadingTest {
     void uncertainCheckDigitsAreAskedAbout() {
         String csv = HEADINGS + "59991068;ACTIVA;3511\n9015550032;ACTIVA;3511\n";
 
-        assertThat(TestExtracts.read(csv, Map.of(), ExtractReading::assumptions))
+        assertThat(TestExtracts.read(csv, Map.of(), ExtractInterpreter::assumptions))
                 .extracting(Remark::question)
                 .containsExactly("checkDigit");
         assertThat(count(csv, Map.of(), "").nits()).containsExactly(59_991_068, 901_555_003);
@@ -147,7 +147,7 @@ class ExtractReadingTest {
                 .forEach(it -> workbook.sheet(it, "NIT;Estado;CIIU").row(it, 900111222, "ACTIVA", 3511));
 
         assertThatThrownBy(() -> TestExtracts.read(
-                        new ByteArrayResource(workbook.file().getBytes()), Map.of(), ExtractReading::questions))
+                        new ByteArrayResource(workbook.file().getBytes()), Map.of(), ExtractInterpreter::questions))
                 .isInstanceOfSatisfying(ProblemException.class, it -> assertThat(it.messageKey())
                         .isEqualTo("problem.sheet-several-tables"));
     }

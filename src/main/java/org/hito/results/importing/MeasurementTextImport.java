@@ -16,15 +16,15 @@ import org.springframework.stereotype.Component;
  *
  * @param fileName of the upload from which a page made the text; otherwise empty
  */
-public record TextImport(Initiative initiative, Answers answers, String fileName) {
+public record MeasurementTextImport(Initiative initiative, Answers answers, String fileName) {
 
     /** The variable of the target in which a page passes the file name. */
     public static final String FILE_NAME = "fileName";
 
     @Component
-    static class Loader implements SubjectLoader<TextImport> {
+    static class Loader implements SubjectLoader<MeasurementTextImport> {
         private static final List<String> PARAMETERS =
-                List.of(RecordLines.class.getAnnotation(CommandRoute.class).query());
+                List.of(RecordMeasurementLines.class.getAnnotation(CommandRoute.class).query());
 
         private final InitiativeLoader initiatives;
 
@@ -33,21 +33,21 @@ public record TextImport(Initiative initiative, Answers answers, String fileName
         }
 
         @Override
-        public TextImport find(Target target) {
+        public MeasurementTextImport find(Target target) {
             Answers answers = Answers.NONE;
             for (String name : PARAMETERS) {
                 answers = answers.with(name, target.parameter(name));
             }
-            return new TextImport(initiatives.find(target), answers, target.text(FILE_NAME));
+            return new MeasurementTextImport(initiatives.find(target), answers, target.text(FILE_NAME));
         }
 
         @Override
-        public String page(TextImport subject) {
+        public String page(MeasurementTextImport subject) {
             return initiatives.page(subject.initiative());
         }
 
         @Override
-        public UUID initiative(TextImport subject) {
+        public UUID initiative(MeasurementTextImport subject) {
             return subject.initiative().id();
         }
     }
