@@ -22,7 +22,7 @@ final class HtmlParser extends AbstractSimpleMarkupHandler {
     private static final int LONGEST_ESCAPED = 10 * WorkbookBuilder.LONGEST_TEXT;
 
     private final GridBuilder grid;
-    private final TokenLimit input;
+    private final TokenLimitInputStream input;
     private final WorkbookBuilder book;
     private final StringBuilder text = new StringBuilder();
 
@@ -35,15 +35,15 @@ final class HtmlParser extends AbstractSimpleMarkupHandler {
     private boolean inCode;
     private boolean foundCell;
 
-    private HtmlParser(GridBuilder grid, TokenLimit input, WorkbookBuilder book) {
+    private HtmlParser(GridBuilder grid, TokenLimitInputStream input, WorkbookBuilder book) {
         this.input = input;
         this.book = book;
         this.grid = grid;
     }
 
     /** Returns whether the page has a table. */
-    static boolean parse(CsvText html, GridBuilder grid, WorkbookBuilder book) throws IOException, ParseException {
-        TokenLimit input = new TokenLimit(html.bytes(), book);
+    static boolean parse(CsvDecoder html, GridBuilder grid, WorkbookBuilder book) throws IOException, ParseException {
+        TokenLimitInputStream input = new TokenLimitInputStream(html.bytes(), book);
         HtmlParser handler = new HtmlParser(grid, input, book);
         ParseConfiguration configuration = ParseConfiguration.htmlConfiguration();
         configuration.setElementBalancing(ParseConfiguration.ElementBalancing.NO_BALANCING);

@@ -86,7 +86,7 @@ public class SheetReader {
     }
 
     private static void readText(String name, byte[] content, WorkbookBuilder book) throws IOException, ParseException {
-        CsvText file = CsvText.of(content);
+        CsvDecoder file = CsvDecoder.of(content);
         String text = file.head(HEAD);
         boolean strayText = WORKBOOK_NAME.matcher(name).find()
                 && !TABLE_SYNTAX.matcher(text.strip()).find();

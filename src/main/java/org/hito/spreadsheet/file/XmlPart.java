@@ -25,13 +25,13 @@ final class XmlPart {
         void visit(XmlPart element) throws XMLStreamException;
     }
 
-    private final TokenLimit input;
+    private final TokenLimitInputStream input;
     private final XMLStreamReader xml;
     private final WorkbookBuilder book;
     private final long size;
     private int depth;
 
-    private XmlPart(TokenLimit input, WorkbookBuilder book, long size) throws XMLStreamException {
+    private XmlPart(TokenLimitInputStream input, WorkbookBuilder book, long size) throws XMLStreamException {
         this.input = input;
         this.size = size;
         this.xml = FACTORY.createXMLStreamReader(input);
@@ -44,7 +44,7 @@ final class XmlPart {
         if (entry == null) {
             throw book.rejected(SheetReader.BROKEN);
         }
-        try (TokenLimit in = new TokenLimit(zip.getInputStream(entry), book)) {
+        try (TokenLimitInputStream in = new TokenLimitInputStream(zip.getInputStream(entry), book)) {
             new XmlPart(in, book, entry.getSize()).descendants(visitor);
         }
     }

@@ -18,7 +18,7 @@ import org.hito.spreadsheet.table.Cell;
 import org.hito.spreadsheet.table.IgnoredPart;
 import org.hito.spreadsheet.table.NamedCurrency;
 import org.hito.spreadsheet.table.Sheet;
-import org.hito.spreadsheet.value.Convention;
+import org.hito.spreadsheet.value.ColumnFormat;
 import org.hito.spreadsheet.value.DateColumn;
 import org.hito.spreadsheet.value.NoValue;
 import org.hito.spreadsheet.value.NumberColumn;
@@ -310,23 +310,23 @@ public final class MappedSheet {
     }
 
     private <C extends Enum<C>> Stream<Question> question(
-            String name, String code, List<Integer> columns, Convention<C> convention) {
-        if (convention.example().isEmpty() || convention.basis() == Convention.Basis.SETTLED) {
+            String name, String code, List<Integer> columns, ColumnFormat<C> columnFormat) {
+        if (columnFormat.example().isEmpty() || columnFormat.basis() == ColumnFormat.Basis.SETTLED) {
             return Stream.empty();
         }
-        Map<C, String> readings = convention.readings(LocaleContextHolder.getLocale());
+        Map<C, String> readings = columnFormat.readings(LocaleContextHolder.getLocale());
         Function<C, Message> label =
-                it -> reading(it, convention.example(), readings.getOrDefault(it, convention.example()));
+                it -> reading(it, columnFormat.example(), readings.getOrDefault(it, columnFormat.example()));
         Message assumption = Message.of(
-                "import.warning.assumed", span(columns), convention.example(), label.apply(convention.value()));
+                "import.warning.assumed", span(columns), columnFormat.example(), label.apply(columnFormat.value()));
         return Stream.of(new Question(
                 key(name, columns.get(0)),
-                Message.of("import.question", span(columns), convention.example()),
+                Message.of("import.question", span(columns), columnFormat.example()),
                 readings.keySet().stream()
                         .sorted()
                         .map(it -> new Question.Option(it.name(), label.apply(it)))
                         .toList(),
-                convention.assumed() ? null : convention.value().name(),
+                columnFormat.assumed() ? null : columnFormat.value().name(),
                 Remark.of(code, assumption).inColumns(columns)));
     }
 

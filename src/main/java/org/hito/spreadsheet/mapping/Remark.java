@@ -65,15 +65,15 @@ public record Remark(
         return new Remark(code, text, sheet, columns, numbers, question, options);
     }
 
-    Remark answeredBy(Question asked) {
+    Remark answeredBy(Question answeredQuestion) {
         return new Remark(
                 code,
                 text,
                 sheet,
                 columns,
                 rows,
-                asked.key(),
-                asked.options().stream().map(Question.Option::value).toList());
+                answeredQuestion.key(),
+                answeredQuestion.options().stream().map(Question.Option::value).toList());
     }
 
     public ImportWarning in(MessageSource texts) {

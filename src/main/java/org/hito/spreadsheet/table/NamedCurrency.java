@@ -14,16 +14,16 @@ public enum NamedCurrency {
     USD("\\b(usd|d[oó]lar(es)?|dollars?)\\b|us ?\\$|u\\$s"),
     EUR("\\b(eur|euros?)\\b|€");
 
-    private final Pattern words;
+    private final Pattern pattern;
 
-    NamedCurrency(String words) {
-        this.words = Pattern.compile(words, Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
+    NamedCurrency(String pattern) {
+        this.pattern = Pattern.compile(pattern, Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
     }
 
     /** Null unless the text names exactly one. */
     public static @Nullable NamedCurrency in(String text) {
         List<NamedCurrency> found =
-                Stream.of(values()).filter(it -> it.words.matcher(text).find()).toList();
+                Stream.of(values()).filter(it -> it.pattern.matcher(text).find()).toList();
         return found.size() == 1 ? found.get(0) : null;
     }
 }

@@ -71,13 +71,13 @@ final class TableFinder {
             return rows;
         }
         List<List<String>> texts = texts(headings);
-        Set<String> words = texts.stream().flatMap(List::stream).collect(Collectors.toSet());
+        Set<String> cellTexts = texts.stream().flatMap(List::stream).collect(Collectors.toSet());
         List<Line> kept = new ArrayList<>();
         int next = 0;
         while (next < rows.size()) {
             Line row = rows.get(next);
             List<Line> block = rows.subList(next, Math.min(rows.size(), next + headings.size()));
-            boolean startsLikeHeading = words.contains(row.words());
+            boolean startsLikeHeading = cellTexts.contains(row.words());
             if (startsLikeHeading && texts.equals(texts(block))) {
                 leaveOut(Kind.REPEATED_HEADING, block);
                 next += block.size();

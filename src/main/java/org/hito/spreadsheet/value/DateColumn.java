@@ -27,11 +27,11 @@ public final class DateColumn {
     /** The time of day in a spreadsheet's count of days. */
     private static final Pattern TIME_OF_SERIAL = Pattern.compile("(?<=^[3-6]\\d{4})[.,]\\d+$");
 
-    private final Convention<DateOrder> order;
-    private final Convention<PeriodKind> periodKind;
+    private final ColumnFormat<DateOrder> order;
+    private final ColumnFormat<PeriodKind> periodKind;
     private final boolean weeks;
 
-    private DateColumn(Convention<DateOrder> order, Convention<PeriodKind> periodKind, boolean weeks) {
+    private DateColumn(ColumnFormat<DateOrder> order, ColumnFormat<PeriodKind> periodKind, boolean weeks) {
         this.weeks = weeks;
         this.order = order;
         this.periodKind = periodKind;
@@ -57,13 +57,13 @@ public final class DateColumn {
                 .map(FootnoteMarks::strip)
                 .toList();
         return new DateColumn(
-                Convention.decide(
+                ColumnFormat.decide(
                         texts,
                         List.of(DateOrder.values()),
                         order,
                         (text, it) -> DayParser.read(text, it, PeriodKind.MONTH).map(DateRange::last),
                         ValueText::date),
-                new PeriodKinds(texts).decide(heading, context, kind),
+                new PeriodKindDetector(texts).decide(heading, context, kind),
                 PeriodParts.namesWeeks(heading));
     }
 
@@ -81,11 +81,11 @@ public final class DateColumn {
                         : DayParser.read(text, DateOrder.DMY, PeriodKind.TWO_MONTHS));
     }
 
-    public Convention<DateOrder> order() {
+    public ColumnFormat<DateOrder> order() {
         return order;
     }
 
-    public Convention<PeriodKind> periodKind() {
+    public ColumnFormat<PeriodKind> periodKind() {
         return periodKind;
     }
 

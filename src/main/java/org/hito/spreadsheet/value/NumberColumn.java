@@ -22,7 +22,7 @@ public final class NumberColumn {
     /** Spreadsheets show 15 digits. Any further decimals are noise from binary arithmetic. */
     private static final int SHOWN_DIGITS = 15;
 
-    private final Convention<DecimalSign> decimal;
+    private final ColumnFormat<DecimalSign> decimal;
     /** Without an answer or any cell that shows a decimal sign, both signs separate thousands. */
     private final boolean onlyThousands;
 
@@ -33,7 +33,7 @@ public final class NumberColumn {
     private final @Nullable NamedCurrency currency;
 
     private NumberColumn(
-            Convention<DecimalSign> decimal, boolean onlyThousands, int zeros, @Nullable NamedCurrency currency) {
+            ColumnFormat<DecimalSign> decimal, boolean onlyThousands, int zeros, @Nullable NamedCurrency currency) {
         this.zeros = zeros;
         this.currency = currency;
         this.onlyThousands = onlyThousands;
@@ -52,7 +52,7 @@ public final class NumberColumn {
                 .findFirst()
                 .map(NumberText::unusedSign)
                 .orElse(DecimalSign.COMMA);
-        Convention<DecimalSign> decimal = Convention.decide(
+        ColumnFormat<DecimalSign> decimal = ColumnFormat.decide(
                 texts,
                 Stream.of(preferred, DecimalSign.COMMA, DecimalSign.POINT)
                         .distinct()
@@ -93,7 +93,7 @@ public final class NumberColumn {
                         .isPresent();
     }
 
-    public Convention<DecimalSign> decimal() {
+    public ColumnFormat<DecimalSign> decimal() {
         return decimal;
     }
 

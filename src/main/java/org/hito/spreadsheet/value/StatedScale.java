@@ -11,16 +11,16 @@ public enum StatedScale {
     THOUSANDS(3, "miles|mil|thousands?");
 
     private final int zeros;
-    private final Pattern words;
+    private final Pattern pattern;
 
-    StatedScale(int zeros, String words) {
+    StatedScale(int zeros, String pattern) {
         this.zeros = zeros;
-        this.words = Pattern.compile(
-                "(?<!\\p{L})(" + words + ")(?!\\p{L})", Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
+        this.pattern = Pattern.compile(
+                "(?<!\\p{L})(" + pattern + ")(?!\\p{L})", Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
     }
 
     public static Optional<StatedScale> in(String text) {
-        return Stream.of(values()).filter(it -> it.words.matcher(text).find()).findFirst();
+        return Stream.of(values()).filter(it -> it.pattern.matcher(text).find()).findFirst();
     }
 
     public int zeros() {

@@ -132,7 +132,7 @@ class CsvParserTest {
     @Test
     void the_cells_of_a_streamed_file_share_one_encoding() {
         Charset dos = Charset.forName("IBM850");
-        UnaryOperator<String> decoder = CsvText.cellDecoder("Bogotá;Muñoz;Medellín".getBytes(dos));
+        UnaryOperator<String> decoder = CsvDecoder.cellDecoder("Bogotá;Muñoz;Medellín".getBytes(dos));
 
         assertThat(decoder.apply(new String("Bogotá".getBytes(dos), StandardCharsets.ISO_8859_1)))
                 .isEqualTo("Bogotá");

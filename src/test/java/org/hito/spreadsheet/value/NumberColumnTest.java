@@ -34,7 +34,7 @@ class NumberColumnTest {
             1,5;2,5;7.25 | SETTLED | 1.5;2.5;OTHER_DECIMAL_SIGN
             1,5;2,5;7.25;1.250 | ASSUMED | 1.5;2.5;OTHER_DECIMAL_SIGN;1250
             """)
-    void decidesTheDecimalSignForTheWholeColumn(String texts, Convention.Basis basis, String expected) {
+    void decidesTheDecimalSignForTheWholeColumn(String texts, ColumnFormat.Basis basis, String expected) {
         List<Cell> cells = Stream.of(texts.split(";")).map(Cell::of).toList();
         NumberColumn column = NumberColumn.of(cells, null);
 

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Detects whether periods such as {@code 2025-2} or {@code 2025-II} in a spreadsheet column mean months, quarters,
  * half-years or another unit.
  */
-final class PeriodKinds {
+final class PeriodKindDetector {
 
     private static final List<PeriodKind> COMMON = List.of(PeriodKind.MONTH, PeriodKind.QUARTER, PeriodKind.SEMESTER);
     private static final Pattern RARER = Pattern.compile("(?i)cuatrimestr|bimest|bi-?month|(four|two)[ -]month");
@@ -30,7 +30,7 @@ final class PeriodKinds {
     private final Map<PeriodParser.Numeral, List<String>> numbered = new EnumMap<>(PeriodParser.Numeral.class);
     private final List<String> periods;
 
-    PeriodKinds(List<String> texts) {
+    PeriodKindDetector(List<String> texts) {
         texts.forEach(
                 text -> PeriodParser.numeral(text).ifPresent(it -> numbered.computeIfAbsent(it, key -> new ArrayList<>())
                         .add(text)));
@@ -42,7 +42,7 @@ final class PeriodKinds {
      *
      * @param context other headings and the titles of the sheet
      */
-    Convention<PeriodKind> decide(String heading, List<String> context, @Nullable PeriodKind answer) {
+    ColumnFormat<PeriodKind> decide(String heading, List<String> context, @Nullable PeriodKind answer) {
         boolean rarer = answer != null && !COMMON.contains(answer)
                 || rarerIsNamed(heading, context)
                 || fillsYear(PeriodKind.FOUR_MONTHS)
@@ -50,7 +50,7 @@ final class PeriodKinds {
                 || periods.stream()
                         .anyMatch(it -> read(it, PeriodKind.MONTH).isEmpty() && fits(it, PeriodKind.TWO_MONTHS))
                 || byCells(COMMON, null).assumed();
-        Convention<PeriodKind> byCells = byCells(rarer ? List.of(PeriodKind.values()) : COMMON, answer);
+        ColumnFormat<PeriodKind> byCells = byCells(rarer ? List.of(PeriodKind.values()) : COMMON, answer);
         if (!byCells.assumed()) {
             return byCells;
         }
@@ -66,7 +66,7 @@ final class PeriodKinds {
         return PeriodParts.kindNamedBy(heading)
                 .or(() -> paddedMonths ? Optional.of(PeriodKind.MONTH) : Optional.empty())
                 .filter(byCells.readings(Locale.ROOT)::containsKey)
-                .map(it -> Convention.of(it, Convention.Basis.SETTLED))
+                .map(it -> ColumnFormat.of(it, ColumnFormat.Basis.SETTLED))
                 .orElse(byCells);
     }
 
@@ -74,13 +74,13 @@ final class PeriodKinds {
         return Stream.concat(Stream.of(heading), context.stream()).anyMatch(RARER.asPredicate());
     }
 
-    private Convention<PeriodKind> byCells(List<PeriodKind> kinds, @Nullable PeriodKind answer) {
+    private ColumnFormat<PeriodKind> byCells(List<PeriodKind> kinds, @Nullable PeriodKind answer) {
         boolean roman = numbered.keySet().equals(Set.of(PeriodParser.Numeral.ROMAN));
-        return Convention.decide(
+        return ColumnFormat.decide(
                 periods,
                 kinds.stream().filter(it -> !roman || it != PeriodKind.MONTH).toList(),
                 answer,
-                PeriodKinds::read,
+                PeriodKindDetector::read,
                 ValueText::date);
     }
 

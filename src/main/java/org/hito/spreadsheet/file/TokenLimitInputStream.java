@@ -5,14 +5,14 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /** An input stream that stops an XML or HTML parser before it buffers a huge text, comment or attribute. */
-final class TokenLimit extends FilterInputStream {
+final class TokenLimitInputStream extends FilterInputStream {
 
     private static final int MAX_BYTES = 2 << 20;
 
     private final WorkbookBuilder book;
     private int bytes;
 
-    TokenLimit(InputStream in, WorkbookBuilder book) {
+    TokenLimitInputStream(InputStream in, WorkbookBuilder book) {
         super(in);
         this.book = book;
     }

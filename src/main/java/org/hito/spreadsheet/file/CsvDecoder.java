@@ -24,7 +24,7 @@ import org.hito.platform.file.TextEncoding;
  * Windows, DOS and old Mac encodings, the one that yields the most plausible words is used. If none fits, the file is
  * rejected rather than imported with garbled names.
  */
-final class CsvText {
+final class CsvDecoder {
 
     private static final Charset WINDOWS = Charset.forName("windows-1252");
     private static final List<Charset> OLD = List.of(WINDOWS, Charset.forName("IBM850"), Charset.forName("x-MacRoman"));
@@ -45,18 +45,18 @@ final class CsvText {
     private final byte[] content;
     private final Charset charset;
 
-    private CsvText(byte[] content, Charset charset) {
+    private CsvDecoder(byte[] content, Charset charset) {
         this.content = content;
         this.charset = charset;
     }
 
-    static CsvText of(byte[] content) throws IOException {
+    static CsvDecoder of(byte[] content) throws IOException {
         CharsetDecoder unicode = TextEncoding.decoder(content, content.length);
         try (Reader text = new InputStreamReader(new ByteArrayInputStream(content), unicode)) {
             text.transferTo(Writer.nullWriter());
-            return new CsvText(content, unicode.charset());
+            return new CsvDecoder(content, unicode.charset());
         } catch (CharacterCodingException notUnicode) {
-            return new CsvText(content, oldCharset(content).orElseThrow(() -> new BadInput("problem.sheet-letters")));
+            return new CsvDecoder(content, oldCharset(content).orElseThrow(() -> new BadInput("problem.sheet-letters")));
         }
     }
 

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * The format in which a whole spreadsheet column is read (its decimal separator, date order or kind of period), and whether
  * that was detected, chosen by the user or assumed.
  */
-public final class Convention<C> {
+public final class ColumnFormat<C> {
 
     public enum Basis {
         /** No cell depends on the convention. */
@@ -34,15 +34,15 @@ public final class Convention<C> {
     private final String example;
     private final Function<Locale, Map<C, String>> readings;
 
-    private Convention(C value, Basis basis, String example, Function<Locale, Map<C, String>> readings) {
+    private ColumnFormat(C value, Basis basis, String example, Function<Locale, Map<C, String>> readings) {
         this.value = value;
         this.basis = basis;
         this.example = example;
         this.readings = readings;
     }
 
-    static <C> Convention<C> of(C value, Basis basis) {
-        return new Convention<>(value, basis, "", locale -> Map.of());
+    static <C> ColumnFormat<C> of(C value, Basis basis) {
+        return new ColumnFormat<>(value, basis, "", locale -> Map.of());
     }
 
     /**
@@ -51,7 +51,7 @@ public final class Convention<C> {
      *
      * @param options in order of preference
      */
-    static <C, V> Convention<C> decide(
+    static <C, V> ColumnFormat<C> decide(
             List<String> texts,
             List<C> options,
             @Nullable C answer,
@@ -80,7 +80,7 @@ public final class Convention<C> {
                 options.stream().filter(it -> !failures.containsKey(it)).toList();
         Basis unanswered = ambiguous.isEmpty() || fitting.size() == 1 ? Basis.SETTLED : Basis.ASSUMED;
         Map<C, V> values = parse(ambiguous, fitting.size() > 1 ? fitting : options, parser);
-        return new Convention<>(chosen, answer != null ? Basis.ANSWERED : unanswered, ambiguous, locale -> {
+        return new ColumnFormat<>(chosen, answer != null ? Basis.ANSWERED : unanswered, ambiguous, locale -> {
             Map<C, String> printed = new LinkedHashMap<>();
             values.forEach((option, it) -> printed.put(option, printer.apply(it, locale)));
             return printed;
