@@ -41,7 +41,7 @@ public class StatementProofs {
     /** The statement is already limited to what its reader may see, and so is the proof. */
     public Proofs.Proof of(FunderStatement statement, StatementScope scope) {
         Map<String, Boolean> checked = new HashMap<>();
-        Disclosure disclosure = new Disclosure(
+        FunderAuditFilter funderAuditFilter = new FunderAuditFilter(
                 statement, organisation -> checked.computeIfAbsent(organisation, it -> isFunder(it, statement)));
         return proofs.ofExcerpt(new Excerpt(
                 statement.funder().name(),
@@ -53,9 +53,9 @@ public class StatementProofs {
                         "statement.pdf",
                         files.pdf(statement, scope))),
                 statement.contributions().stream().map(StatementAccount::initiative).toList(),
-                disclosure::includes,
-                Disclosure.COMPARISONS,
-                disclosure::dependsOn,
+                funderAuditFilter::includes,
+                FunderAuditFilter.COMPARISONS,
+                funderAuditFilter::dependsOn,
                 statement.documents().stream().map(it -> it.id().toString()).collect(Collectors.toSet())));
     }
 

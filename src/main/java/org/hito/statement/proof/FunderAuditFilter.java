@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Selects the audit entries that a funder may see. An entry is disclosed whole, so only events about a single contribution or
  * expense qualify. Gate decisions and submitted forms can name other funders and firms.
  */
-final class Disclosure {
+final class FunderAuditFilter {
 
     static final Set<String> COMPARISONS =
             Set.of("contribution", "receipt", "expense", "spending", Annulments.COMPARISON);
@@ -39,7 +39,7 @@ final class Disclosure {
     private final Predicate<String> isFunder;
 
     /** @param isFunder whether an organisation's id is the funder's, or that of one that was merged into it */
-    Disclosure(FunderStatement statement, Predicate<String> isFunder) {
+    FunderAuditFilter(FunderStatement statement, Predicate<String> isFunder) {
         this.isFunder = isFunder;
         lastDay = statement.to();
         statement.projects().forEach(it -> projects.add(it.id().toString()));

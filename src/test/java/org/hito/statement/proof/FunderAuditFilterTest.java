@@ -18,7 +18,7 @@ import org.hito.finance.statement.LineKind;
 import org.hito.statement.funder.FunderStatement;
 import org.junit.jupiter.api.Test;
 
-class DisclosureTest {
+class FunderAuditFilterTest {
 
     private static final LocalDate DAY = LocalDate.of(2025, 6, 30);
     private static final UUID PLEDGE = UUID.randomUUID();
@@ -88,7 +88,7 @@ class DisclosureTest {
                 List.of(),
                 List.of(),
                 null);
-        return new Disclosure(statement, organisation -> true)
+        return new FunderAuditFilter(statement, organisation -> true)
                 .includes(new HistoryEntry("", 1, Instant.EPOCH, null, null, event, null, Map.of(), data, ""));
     }
 }
