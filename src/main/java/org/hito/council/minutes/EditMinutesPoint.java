@@ -33,7 +33,7 @@ import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.StartDrafts;
 import org.hito.workflow.task.StartFormPage.PageLayout;
 import org.hito.workflow.task.TaskForms.PreparedForm;
-import org.hito.workflow.task.Topic;
+import org.hito.workflow.task.StartFormSubject;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;
@@ -194,7 +194,7 @@ public class EditMinutesPoint
             return form;
         }
         DraftPoint point = draftService.point(context);
-        return form.on(new Topic(point.id(), point.wordingId()));
+        return form.on(new StartFormSubject(point.id(), point.wordingId()));
     }
 
     /** Resumes a saved draft, even if someone else has edited the point since. */
@@ -286,7 +286,7 @@ public class EditMinutesPoint
     private static @Nullable UUID wordingRead(Target target) {
         String over = target.parameter("over");
         return over == null
-                ? Topic.of(Objects.requireNonNullElse(target.parameter("_topic"), ""))
+                ? StartFormSubject.of(Objects.requireNonNullElse(target.parameter("_topic"), ""))
                         .chosen()
                 : Ids.find(over).orElse(null);
     }
@@ -294,8 +294,8 @@ public class EditMinutesPoint
     /** The form for each wording of the point, newest first, and then for the point before its first wording. */
     private Stream<PreparedForm> forEachWording(DraftPoint point, PreparedForm form) {
         return Stream.concat(
-                table.wordings(point.id()).stream().map(it -> form.on(new Topic(point.id(), it))),
-                Stream.of(form.on(new Topic(point.id(), null))));
+                table.wordings(point.id()).stream().map(it -> form.on(new StartFormSubject(point.id(), it))),
+                Stream.of(form.on(new StartFormSubject(point.id(), null))));
     }
 
     private ObjectNode row(ActionItemDetails it, Map<UUID, String> usernames) {

@@ -27,7 +27,7 @@ import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.FormSubmission;
 import org.hito.workflow.task.StaleForm;
 import org.hito.workflow.task.TaskForms;
-import org.hito.workflow.task.Topic;
+import org.hito.workflow.task.StartFormSubject;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -104,7 +104,7 @@ class CorrectRegistration {
                         deployed.in(storedRegistration.deployment(), Registrations.FORM),
                         new FormPrefill(null, options.all()),
                         storedRegistration.data(),
-                        new Topic(initiative.id(), null))
+                        new StartFormSubject(initiative.id(), null))
                 .showing(SHOWN));
     }
 
@@ -134,7 +134,7 @@ class CorrectRegistration {
                 deployed.in(storedRegistration(initiative.id()).deployment(), Registrations.FORM),
                 FormPrefill.NONE,
                 current,
-                new Topic(initiative.id(), initiative.id()));
+                new StartFormSubject(initiative.id(), initiative.id()));
         return form.offering(form.schema().only(current.propertyNames()));
     }
 

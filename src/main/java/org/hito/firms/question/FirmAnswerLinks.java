@@ -20,7 +20,7 @@ import org.hito.platform.StateConflict;
 import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.task.FormSubmission;
 import org.hito.workflow.task.TaskForms;
-import org.hito.workflow.task.Topic;
+import org.hito.workflow.task.StartFormSubject;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.json.JsonMapper;
@@ -153,7 +153,7 @@ public class FirmAnswerLinks {
                 deployed.latest(ask.form()),
                 ask.prefill(openedQuestion.question()),
                 json.createObjectNode(),
-                new Topic(null, null));
+                new StartFormSubject(null, null));
     }
 
     /** Stores the reply that a firm sent through its link. */

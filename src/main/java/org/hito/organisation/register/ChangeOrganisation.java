@@ -15,7 +15,7 @@ import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.StartFormPage;
 import org.hito.workflow.task.TaskForms;
-import org.hito.workflow.task.Topic;
+import org.hito.workflow.task.StartFormSubject;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.ui.Model;
@@ -66,7 +66,7 @@ public class ChangeOrganisation
     /** Each organisation has its own draft of the form. */
     @Override
     public TaskForms.PreparedForm adjust(TaskForms.PreparedForm blank, Organisation organisation) {
-        return blank.on(new Topic(null, null)).about(organisation.id(), formData(organisation));
+        return blank.on(new StartFormSubject(null, null)).about(organisation.id(), formData(organisation));
     }
 
     /** The organisation's current data as answers to the form. */

@@ -23,7 +23,7 @@ import org.hito.workflow.task.FormSubmission;
 import org.hito.workflow.task.HandleTask;
 import org.hito.workflow.task.MyTasks;
 import org.hito.workflow.task.TaskForms;
-import org.hito.workflow.task.Topic;
+import org.hito.workflow.task.StartFormSubject;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -95,7 +95,7 @@ public class CorrectForm {
 
     private TaskForms.PreparedForm correctionForm(FormEntry entry, HandleTask.Finished task) {
         // The second id keeps this draft apart from that of a command with the same form.
-        return reason.addTo(task.handed()).on(new Topic(entry.initiative(), entry.initiative()));
+        return reason.addTo(task.handed()).on(new StartFormSubject(entry.initiative(), entry.initiative()));
     }
 
     /**

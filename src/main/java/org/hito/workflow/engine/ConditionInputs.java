@@ -48,7 +48,7 @@ public class ConditionInputs {
     private Set<String> in(String deployment) {
         Set<String> names = byDeployment.get(deployment);
         if (names == null) {
-            names = DeployedRegion.files(repository, deployment).entrySet().stream()
+            names = DeployedRegionFiles.files(repository, deployment).entrySet().stream()
                     .flatMap(it -> expressions(it.getKey(), new ByteArrayInputStream(it.getValue())))
                     .flatMap(it -> NAME.matcher(it.getTextContent()).results())
                     .map(MatchResult::group)

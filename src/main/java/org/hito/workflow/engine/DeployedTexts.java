@@ -46,7 +46,7 @@ public class DeployedTexts {
     }
 
     private Map<String, String> load(String deployment) {
-        SortedMap<String, byte[]> files = DeployedRegion.files(repository, deployment);
+        SortedMap<String, byte[]> files = DeployedRegionFiles.files(repository, deployment);
         return files.isEmpty() ? Map.of() : new RegionModels(ShippedModels.files(), files).english();
     }
 }

@@ -48,7 +48,7 @@ public class Deployments {
     }
 
     public SortedMap<String, byte[]> ownFiles(String deployment) {
-        return DeployedRegion.files(repository, deployment);
+        return DeployedRegionFiles.files(repository, deployment);
     }
 
     /** Keeps every instance of Hito from deploying until the current transaction ends. */

@@ -15,17 +15,17 @@ class JobIncidentHandler extends DefaultIncidentHandler {
 
     private static final Logger LOG = LoggerFactory.getLogger(JobIncidentHandler.class);
 
-    private final ObjectProvider<AuditLog> trail;
+    private final ObjectProvider<AuditLog> auditLog;
 
-    JobIncidentHandler(ObjectProvider<AuditLog> trail) {
+    JobIncidentHandler(ObjectProvider<AuditLog> auditLog) {
         super(Incident.FAILED_JOB_HANDLER_TYPE);
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     @Override
     public Incident handleIncident(IncidentContext context, String message) {
         LOG.error("{} has failed for the last time and waits at /incidents: {}", context.getActivityId(), message);
-        trail.getObject()
+        auditLog.getObject()
                 .record(AuditEntry.of(AuditStream.SYSTEM, "job.stuck")
                         .with("element", context.getActivityId())
                         .with("job", context.getConfiguration()));

@@ -44,7 +44,7 @@ public class ModelDeployment implements SmartLifecycle {
     private final RepositoryService repository;
     private final AuditLog auditLog;
     private final TransactionTemplate transaction;
-    private final RegionSource region;
+    private final StartupModelSelector region;
     private final SealedModels sealed;
     private boolean running;
     private final Deployments deployments;
@@ -55,7 +55,7 @@ public class ModelDeployment implements SmartLifecycle {
             RepositoryService repository,
             AuditLog auditLog,
             TransactionTemplate transaction,
-            RegionSource region,
+            StartupModelSelector region,
             SealedModels sealed,
             Deployments deployments,
             ApplicationEventPublisher events,
@@ -125,7 +125,7 @@ public class ModelDeployment implements SmartLifecycle {
     /** Rejects the deployment if forms use unsupported features, and reports all problems at once. */
     private static void check(Map<String, byte[]> models) {
         List<String> problems = new ArrayList<>();
-        // RegionSource has checked the regional forms, and tolerates those that are already deployed.
+        // StartupModelSelector has checked the regional forms, and tolerates those that are already deployed.
         List<String> regional = RegionModels.regionalNames(models);
         models.forEach((name, content) -> {
             if (name.endsWith(".form") && !regional.contains(name)) {

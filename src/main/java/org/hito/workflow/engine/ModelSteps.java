@@ -87,14 +87,14 @@ final class ModelSteps {
     private static void walk(FlowNode from, @Nullable String answer, Set<String> seen, List<NextElement> found) {
         for (SequenceFlow flow : from.getOutgoing()) {
             FlowNode to = flow.getTarget();
-            String said = flow.getName() == null ? answer : flow.getId();
+            String branchAnswer = flow.getName() == null ? answer : flow.getId();
             if (!seen.add(to.getId())) {
                 continue;
             }
             if (to instanceof UserTask || to instanceof CallActivity || to instanceof EndEvent) {
-                found.add(new NextElement(to.getId(), said));
+                found.add(new NextElement(to.getId(), branchAnswer));
             } else {
-                walk(to, said, seen, found);
+                walk(to, branchAnswer, seen, found);
             }
         }
     }

@@ -123,16 +123,16 @@ class SealedModels implements RecordDeclaration {
         if (page != null && !page.startsWith(ONE)) {
             return List.of();
         }
-        String asked = page == null ? null : page.substring(ONE.length());
-        Sealed sealed = sealed(asked);
+        String requested = page == null ? null : page.substring(ONE.length());
+        Sealed sealed = sealed(requested);
         List<Difference> found = new ArrayList<>();
-        Set<String> told = new HashSet<>();
-        Map<String, String> standing = new LinkedHashMap<>();
-        currentHashes(asked, null).values().forEach(standing::putAll);
+        Set<String> logged = new HashSet<>();
+        Map<String, String> current = new LinkedHashMap<>();
+        currentHashes(requested, null).values().forEach(current::putAll);
         sealed.models.forEach((model, entry) -> {
-            String now = standing.get(model);
+            String now = current.get(model);
             if (!entry.sha256.equals(now)) {
-                told.add(entry.deployment);
+                logged.add(entry.deployment);
                 found.add(new Difference(
                         MODEL,
                         Map.of(MODEL, model),
@@ -145,7 +145,7 @@ class SealedModels implements RecordDeclaration {
             }
         });
         if (page == null) {
-            found.addAll(together(told, sealed.deployments));
+            found.addAll(together(logged, sealed.deployments));
         }
         return found;
     }
@@ -153,11 +153,11 @@ class SealedModels implements RecordDeclaration {
     /**
      * Finds deployments that no longer match their logged hash, where the difference cannot be traced to one file.
      *
-     * @param told deployments to skip, because a difference in one of their files is already reported
+     * @param logged deployments to skip, because a difference in one of their files is already reported
      */
-    private List<Difference> together(Collection<String> told, Collection<String> sealed) {
+    private List<Difference> together(Collection<String> logged, Collection<String> sealed) {
         Map<String, LoggedHash> together = together();
-        return deploymentHashes(told).stream()
+        return deploymentHashes(logged).stream()
                 .filter(it -> it.sha256 == null || !together.containsKey(it.sha256))
                 .map(it -> {
                     LoggedHash entry = it.said == null ? null : together.get(it.said);
@@ -179,14 +179,14 @@ class SealedModels implements RecordDeclaration {
         return json.writeValueAsString(Map.of(model, sha256));
     }
 
-    /** @param asked key and version, or null for all */
-    private Sealed sealed(@Nullable String asked) {
+    /** @param requested key and version, or null for all */
+    private Sealed sealed(@Nullable String requested) {
         Map<String, LoggedHash> models = new TreeMap<>();
         List<String> deployments = new ArrayList<>();
         readEntries(AuditStream.MODELS, SEALED, (seq, data) -> {
             deployments.add(data.path(DEPLOYMENT).asString(""));
             data.path(MODELS).properties().forEach(it -> {
-                if (asked == null || asked.equals(it.getKey())) {
+                if (requested == null || requested.equals(it.getKey())) {
                     models.put(
                             it.getKey(),
                             new LoggedHash(
@@ -227,11 +227,11 @@ class SealedModels implements RecordDeclaration {
     }
 
     /** Returns the SHA-256 of each file, by deployment and then by key and version. A missing file has no hash. */
-    private Map<String, Map<String, String>> currentHashes(@Nullable String asked, @Nullable String deployment) {
+    private Map<String, Map<String, String>> currentHashes(@Nullable String requested, @Nullable String deployment) {
         Map<String, Map<String, String>> found = new HashMap<>();
         jdbc.sql(STANDING)
                 .param("name", ModelDeployment.NAME)
-                .param("key", asked == null ? null : asked.replaceFirst(":[^:]*$", ""))
+                .param("key", requested == null ? null : requested.replaceFirst(":[^:]*$", ""))
                 .param(DEPLOYMENT, deployment)
                 .query(row -> {
                     found.computeIfAbsent(row.getString(DEPLOYMENT), it -> new HashMap<>())

@@ -123,7 +123,7 @@ public class StepTimes {
     public List<Stay> longest(
             String process, @Nullable String element, @Nullable Collection<String> keys, Instant now, int limit) {
         String ofStep = element == null ? "" : OF_STEP;
-        var asked = statement(
+        var query = statement(
                         LONGEST.formatted(
                                 keys == null ? LONGEST_OF_EACH.formatted(AWAITED, ofStep) : AWAITED + OF_KEYS + ofStep,
                                 LONGEST_FIRST),
@@ -131,7 +131,7 @@ public class StepTimes {
                         keys)
                 .param("now", Timestamp.from(now))
                 .param("limit", limit);
-        return (element == null ? asked : asked.param("element", element))
+        return (element == null ? query : query.param("element", element))
                 .query((row, n) -> new Stay(
                         row.getString("element"),
                         row.getString("process"),
@@ -143,8 +143,8 @@ public class StepTimes {
     }
 
     private JdbcClient.StatementSpec statement(String sql, String process, @Nullable Collection<String> keys) {
-        var asked = jdbc.sql(sql).param("process", process);
-        return keys == null ? asked : asked.param("keys", keys.toArray(String[]::new));
+        var query = jdbc.sql(sql).param("process", process);
+        return keys == null ? query : query.param("keys", keys.toArray(String[]::new));
     }
 
     private static @Nullable Duration seconds(ResultSet row, String column) throws SQLException {

@@ -27,10 +27,10 @@ import org.springframework.util.function.SingletonSupplier;
 @Order(Ordering.DEFAULT_ORDER + 2)
 class TaskWatcherPlugin extends AbstractCamundaConfiguration {
 
-    private final Supplier<List<TaskWatcher>> told;
+    private final Supplier<List<TaskWatcher>> watcherSupplier;
 
     TaskWatcherPlugin(ObjectProvider<TaskWatcher> watchers) {
-        this.told = SingletonSupplier.of(() -> watchers.stream().toList());
+        this.watcherSupplier = SingletonSupplier.of(() -> watchers.stream().toList());
     }
 
     @Override
@@ -58,9 +58,9 @@ class TaskWatcherPlugin extends AbstractCamundaConfiguration {
             definition.setAssigneeExpression(null);
             definition.setDueDateExpression(null);
             definition.addTaskListener(
-                    TaskListener.EVENTNAME_CREATE, task -> told.get().forEach(it -> it.created(task)));
+                    TaskListener.EVENTNAME_CREATE, task -> watcherSupplier.get().forEach(it -> it.created(task)));
             definition.addTaskListener(
-                    TaskListener.EVENTNAME_DELETE, task -> told.get().forEach(it -> it.deleted(task)));
+                    TaskListener.EVENTNAME_DELETE, task -> watcherSupplier.get().forEach(it -> it.deleted(task)));
         }
 
         private Object innerBehavior(ActivityImpl multiInstance) {

@@ -43,7 +43,7 @@ record FetchAndLockRequest(
     }
 
     Duration maxWait() {
-        long asked = Objects.requireNonNullElse(asyncResponseTimeout, 0L);
-        return Duration.ofMillis(Math.max(0, Math.min(asked, WorkerLimits.MAX_WAIT.toMillis())));
+        long requested = Objects.requireNonNullElse(asyncResponseTimeout, 0L);
+        return Duration.ofMillis(Math.max(0, Math.min(requested, WorkerLimits.MAX_WAIT.toMillis())));
     }
 }

@@ -23,14 +23,14 @@ import org.springframework.stereotype.Component;
 public class WorkerInputs {
 
     private final ProcessEngineConfigurationImpl engine;
-    private final OwnLogic logic;
+    private final CustomLogicEvaluator logic;
     private final ProcessAnswers answers;
     private final Initiatives initiatives;
     private final ProjectNames projects;
 
     WorkerInputs(
             ProcessEngineConfigurationImpl engine,
-            OwnLogic logic,
+            CustomLogicEvaluator logic,
             ProcessAnswers answers,
             Initiatives initiatives,
             ProjectNames projects) {

@@ -26,11 +26,11 @@ import org.camunda.bpm.model.bpmn.instance.UserTask;
 final class CatchUpPlan {
 
     private final FlowGraph graph;
-    private final Replay.Facts facts;
+    private final MigrationReplay.Facts facts;
     private final Set<String> pending;
 
     /** @param pending the ids of the elements and flows */
-    CatchUpPlan(FlowGraph graph, Replay.Facts facts, Collection<String> pending) {
+    CatchUpPlan(FlowGraph graph, MigrationReplay.Facts facts, Collection<String> pending) {
         this.graph = graph;
         this.facts = facts;
         this.pending = new TreeSet<>(pending);
@@ -54,14 +54,14 @@ final class CatchUpPlan {
     }
 
     /** @param wanted which of the skipped tasks are to be done */
-    void add(Replay path, Predicate<FlowNode> wanted) {
-        Predicate<FlowNode> asked = wanted.and(CatchUpPlan::supports);
-        path.skipped().stream().filter(asked.or(CatchUpPlan::isOwnTable)).forEach(it -> pending.add(it.getId()));
+    void add(MigrationReplay path, Predicate<FlowNode> wanted) {
+        Predicate<FlowNode> eligible = wanted.and(CatchUpPlan::supports);
+        path.skipped().stream().filter(eligible.or(CatchUpPlan::isOwnTable)).forEach(it -> pending.add(it.getId()));
         List<FlowNode> choices = path.reached().stream()
-                .filter(it -> path.waitsFor(it, asked)
+                .filter(it -> path.waitsFor(it, eligible)
                         || (it instanceof BoundaryEvent timer
                                 && path.isConditional(timer)
-                                && asked.test(timer.getAttachedTo())))
+                                && eligible.test(timer.getAttachedTo())))
                 .toList();
         choices.forEach(it -> pending.add(it.getId()));
         graph.loops().stream()
@@ -94,7 +94,7 @@ final class CatchUpPlan {
      *
      * @param busy the elements that have a token
      */
-    List<FlowNode> first(Replay path, Collection<FlowNode> busy) {
+    List<FlowNode> first(MigrationReplay path, Collection<FlowNode> busy) {
         List<FlowNode> planned = graph.nodes(pending);
         Predicate<FlowNode> awaitsChoice = node -> node instanceof BoundaryEvent
                 || (path.isConditional(node) && planned.stream().anyMatch(it -> graph.precedes(it, node)));
@@ -155,7 +155,7 @@ final class CatchUpPlan {
             if (decides && isOwnTable(node)) {
                 facts.discardResult((BusinessRuleTask) node);
             }
-            return (decides ? new Choices(List.of(), facts).at(node) : FlowGraph.outgoing(node))
+            return (decides ? new FlowChooser(List.of(), facts).at(node) : FlowGraph.outgoing(node))
                     .stream()
                             .filter(it -> !graph.loops().contains(it) || repeat(it))
                             .map(SequenceFlow::getTarget)
@@ -169,7 +169,7 @@ final class CatchUpPlan {
             }
             Set<String> done = notRepeated(loop).map(FlowNode::getId).collect(Collectors.toSet());
             add(
-                    new Replay(loop.getTarget(), done, List.of(), it -> !graph.leadsTo(it, loop.getSource()), facts),
+                    new MigrationReplay(loop.getTarget(), done, List.of(), it -> !graph.leadsTo(it, loop.getSource()), facts),
                     it -> true);
             return true;
         }

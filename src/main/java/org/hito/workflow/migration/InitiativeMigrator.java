@@ -64,7 +64,7 @@ public class InitiativeMigrator {
         if (outdated.stream().allMatch(RunningInstance::isVote)) {
             return List.of();
         }
-        ChangeList changes = new ChangeList(messages);
+        MigrationChangeList changes = new MigrationChangeList(messages);
         boolean onHold = initiatives.get(initiative).status() == InitiativeStatus.ON_HOLD;
         return currentUser.asProcess(() -> {
             Map<String, TaskChanges.OpenTask> before = tasks.snapshot(initiative);

@@ -38,7 +38,7 @@ class InstanceMigrator {
 
     private static final Set<String> GATE_FORMS = Set.of("decide-gate", "decide-unmet");
 
-    record Request(SkippedSteps skipped, String grounds, boolean onHold, ChangeList changes) {}
+    record Request(SkippedSteps skipped, String grounds, boolean onHold, MigrationChangeList changes) {}
 
     private final RuntimeService runtime;
     private final InstanceState state;
@@ -106,7 +106,7 @@ class InstanceMigrator {
             this.visited = tree.instance(instance.id()).order();
             // A returned milestone still rests on the path of its first round.
             for (Processes.ProcessNode round : tree.withEarlierRounds(instance.id())) {
-                taken.addAll(Choices.latest(
+                taken.addAll(FlowChooser.latest(
                         state.graph(round.definitionId()).flows(models.flowsWalked(round)), round.order()));
                 passed.addAll(round.finishedElements());
                 passed.addAll(round.activeElements());
@@ -144,7 +144,7 @@ class InstanceMigrator {
                     .execute(instance, mapped, source, target)
                     .forEach(it -> report(Kind.TIMER_CHANGED, it, "timer"));
 
-            Replay path = pathInTarget(moves.positions());
+            MigrationReplay path = pathInTarget(moves.positions());
             Set<FlowNode> required = new HashSet<>(inTarget(openCatchUp));
             outdated.forEach(it -> required.addAll(askAgain(it, path)));
             path.skipped().stream()
@@ -162,12 +162,12 @@ class InstanceMigrator {
         }
 
         /** A review whose last answer sends work back in the new model counts as not done. */
-        private Replay pathInTarget(List<FlowNode> positions) {
+        private MigrationReplay pathInTarget(List<FlowNode> positions) {
             Set<FlowNode> ahead = target.from(positions);
-            Replay path;
+            MigrationReplay path;
             do {
                 path = replay(target, instance.latest(), positions);
-            } while (passed.removeAll(new Rejections(source, target, path, ahead).unsettled()));
+            } while (passed.removeAll(new BlockingAnswerFinder(source, target, path, ahead).unsettled()));
             return path;
         }
 
@@ -197,7 +197,7 @@ class InstanceMigrator {
         }
 
         /** @return the finished tasks that must ask the question again */
-        private List<UserTask> askAgain(OutdatedAnswer answer, Replay path) {
+        private List<UserTask> askAgain(OutdatedAnswer answer, MigrationReplay path) {
             List<UserTask> tasks = target.tasksWith(answer.form()).stream()
                     .filter(CatchUpPlan::supports)
                     .toList();
@@ -219,8 +219,8 @@ class InstanceMigrator {
         }
 
         /** @param required the tasks that cannot be waived */
-        private void planCatchUp(Replay path, Set<FlowNode> required, List<String> open, List<FlowNode> positions) {
-            Replay.Facts facts = state.facts(instance.id(), instance.latest());
+        private void planCatchUp(MigrationReplay path, Set<FlowNode> required, List<String> open, List<FlowNode> positions) {
+            MigrationReplay.Facts facts = state.facts(instance.id(), instance.latest());
             CatchUpPlan complete = new CatchUpPlan(target, facts, List.of());
             complete.add(path, it -> true);
             complete.notRepeated().forEach(it -> report(Kind.PROCESS_MIGRATED, it.getId(), "not-repeated"));
@@ -237,12 +237,12 @@ class InstanceMigrator {
         }
 
         /** Starts where the instance did, which for an imported initiative is not the start event. */
-        private Replay replay(FlowGraph graph, String definition, List<FlowNode> positions) {
+        private MigrationReplay replay(FlowGraph graph, String definition, List<FlowNode> positions) {
             Set<FlowNode> ahead = graph.from(positions);
             FlowNode first = visited.contains(source.start().getId())
                     ? graph.start()
                     : graph.find(visited.get(0)).orElseGet(graph::start);
-            return new Replay(first, passed, taken, ahead::contains, state.facts(instance.id(), definition));
+            return new MigrationReplay(first, passed, taken, ahead::contains, state.facts(instance.id(), definition));
         }
 
         private void cancelRemoved(Set<String> mapped, TokenMoves moves) {
@@ -287,7 +287,7 @@ class InstanceMigrator {
          *
          * @return each join once for every token that it must be given
          */
-        private List<FlowNode> refillJoins(TokenMoves moves, Replay path) {
+        private List<FlowNode> refillJoins(TokenMoves moves, MigrationReplay path) {
             List<FlowNode> needed = new ArrayList<>();
             Map<FlowNode, Long> arrivals = path.arrivals().stream()
                     .map(SequenceFlow::getTarget)

@@ -94,8 +94,8 @@ class InstanceState {
     }
 
     /** @param definition the one that the instance follows while the result is in use */
-    Replay.Facts facts(String instance, String definition) {
-        return new Replay.Facts() {
+    MigrationReplay.Facts facts(String instance, String definition) {
+        return new MigrationReplay.Facts() {
             @Override
             public Optional<Boolean> evaluate(String condition) {
                 return engine.getCommandExecutorTxRequired()

@@ -102,7 +102,7 @@ class TaskChanges {
     }
 
     /** New catch-up tasks are left out, because they are listed as skipped steps. */
-    void compare(Map<String, OpenTask> before, Map<String, OpenTask> after, ChangeList changes) {
+    void compare(Map<String, OpenTask> before, Map<String, OpenTask> after, MigrationChangeList changes) {
         Map<String, OpenTask> added = new HashMap<>(after);
         added.keySet().removeAll(before.keySet());
         before.forEach((id, old) -> {
@@ -146,7 +146,7 @@ class TaskChanges {
         return new OpenTask(next.row, next.name, next.holders, next.form, old.draft);
     }
 
-    private void compare(OpenTask old, OpenTask now, ChangeList changes) {
+    private void compare(OpenTask old, OpenTask now, MigrationChangeList changes) {
         String element = now.row.element();
         if (old.form.isPresent() && now.form.isEmpty()) {
             throw new MigrationBlocked("cannot-leave", element, old.name);
@@ -183,11 +183,11 @@ class TaskChanges {
         return carried;
     }
 
-    private static String holders(OpenTask task, ChangeList changes) {
+    private static String holders(OpenTask task, MigrationChangeList changes) {
         return task.holders.isEmpty() ? changes.text("nobody") : String.join(", ", task.holders);
     }
 
-    private String due(OpenTask task, ChangeList changes) {
+    private String due(OpenTask task, MigrationChangeList changes) {
         Instant due = task.row.due();
         return due == null ? changes.text("no-date") : dateFormatter.day(due);
     }

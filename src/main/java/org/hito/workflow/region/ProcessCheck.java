@@ -31,15 +31,15 @@ final class ProcessCheck {
     private static final String ANY_FORM = "${stepForm}";
 
     private final String file;
-    private final Vocabulary words;
-    private final Predicate<String> there;
+    private final Vocabulary vocabulary;
+    private final Predicate<String> exists;
     private final List<ModelFault> faults;
 
-    /** @param there whether the region or Hito has a file of that name */
-    ProcessCheck(String file, Vocabulary words, Predicate<String> there, List<ModelFault> faults) {
+    /** @param exists whether the region or Hito has a file of that name */
+    ProcessCheck(String file, Vocabulary vocabulary, Predicate<String> exists, List<ModelFault> faults) {
         this.file = file;
-        this.words = words;
-        this.there = there;
+        this.vocabulary = vocabulary;
+        this.exists = exists;
         this.faults = faults;
     }
 
@@ -64,7 +64,7 @@ final class ProcessCheck {
                 .filter(it -> MemberCondition.of(it).isPresent())
                 .forEach(readable::add);
         RequestModel.of(model).ifPresent(it -> readable.add(RequestModel.APPROVED));
-        AllowList.check(file, drawn, words, readable, faults);
+        BpmnAllowList.check(file, drawn, vocabulary, readable, faults);
         ModelFiles.withForms(model).forEach(this::form);
         model.getModelElementsByType(UserTask.class).forEach(this::userTask);
         model.getModelElementsByType(ServiceTask.class).forEach(this::serviceTask);
@@ -73,10 +73,10 @@ final class ProcessCheck {
         model.getModelElementsByType(ExclusiveGateway.class).forEach(this::gateway);
         model.getModelElementsByType(FlowNode.class).forEach(this::way);
         AssignmentCheck.check(file, model, faults);
-        TimerCheck.check(file, model, words, faults);
+        TimerCheck.check(file, model, vocabulary, faults);
         model.getModelElementsByType(Message.class).forEach(it -> {
-            if (!words.messages().contains(it.getName())) {
-                refuse(it, "message", String.valueOf(it.getName()), listed(words.messages()));
+            if (!vocabulary.messages().contains(it.getName())) {
+                refuse(it, "message", String.valueOf(it.getName()), listed(vocabulary.messages()));
             }
         });
     }
@@ -102,7 +102,7 @@ final class ProcessCheck {
 
     private void form(FlowNode task) {
         String place = ModelFiles.formPath(file, task);
-        if (!ModelFiles.formRef(task).equals(ANY_FORM) && !there.test(place)) {
+        if (!ModelFiles.formRef(task).equals(ANY_FORM) && !exists.test(place)) {
             refuse(task, "form-missing", place);
         }
         if (!attribute(task, "formRefBinding").equals("deployment")) {
@@ -121,7 +121,7 @@ final class ProcessCheck {
         if (called.isEmpty() && attribute(task, "type").equals("external")) {
             return;
         }
-        if (!words.expressions().contains(called) || !called.endsWith("Delegate}")) {
+        if (!vocabulary.expressions().contains(called) || !called.endsWith("Delegate}")) {
             refuse(task, "delegate", called);
         }
     }
@@ -132,7 +132,7 @@ final class ProcessCheck {
         }
         String called = String.valueOf(call.getCalledElement());
         String last = "/" + called + ".bpmn";
-        if (!there.test(last)) {
+        if (!exists.test(last)) {
             refuse(call, "call-unknown", called);
         }
         boolean keyed = call.getExtensionElements() != null

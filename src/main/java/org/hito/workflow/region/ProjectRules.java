@@ -6,7 +6,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.camunda.CamundaIn;
-import org.hito.workflow.region.Simulation.Succession;
+import org.hito.workflow.region.ProcessSimulation.Succession;
 
 /**
  * Validates a chamber's customised project model. It may add reviews and choose where a project returns to, but it cannot

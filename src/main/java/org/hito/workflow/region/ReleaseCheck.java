@@ -74,7 +74,7 @@ final class ReleaseCheck {
         OwnVariables own = OwnVariables.of(file, model, all, vocabulary.variables());
         new ProcessCheck(file, vocabulary, it -> contains(all, it), faults).check(drawn, model, own);
         new MemberStepCheck(file, vocabulary, shipped.keySet(), faults).check(model, own);
-        OwnCallCheck.check(file, model, all, faults);
+        CustomCallActivityCheck.check(file, model, all, faults);
         logic.check(file, model, own);
         new RequestCheck(file, shipped.keySet(), faults).check(model);
         AssignmentCheck.checkFixedSteps(file, model, shipped.get(file), faults);
@@ -85,7 +85,7 @@ final class ReleaseCheck {
             MethodCheck.checkAdded(file, model, faults);
         }
         if (!hasError(file)) {
-            faults.addAll(EngineParse.faults(file, content));
+            faults.addAll(EngineParserCheck.faults(file, content));
         }
         if (!hasError(file)) {
             // The simulation ignores unsupported elements, so it may be wrong about a folder that has some.

@@ -196,7 +196,7 @@ final class SimulatedVariables {
         List<Map<String, Optional<Object>>> all = List.of(Map.of());
         for (var variable : values.entrySet()) {
             List<Map<String, Optional<Object>>> longer = new ArrayList<>();
-            for (int i = 0; i < all.size() && longer.size() < Simulation.MAX_STATES; i++) {
+            for (int i = 0; i < all.size() && longer.size() < ProcessSimulation.MAX_STATES; i++) {
                 for (Optional<Object> value : variable.getValue()) {
                     Map<String, Optional<Object>> combination = new HashMap<>(all.get(i));
                     combination.put(variable.getKey(), value);

@@ -18,8 +18,8 @@ import org.camunda.bpm.model.bpmn.instance.ParallelGateway;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.hito.workflow.region.FlowIndex.Flow;
 import org.hito.workflow.region.FlowIndex.Node;
-import org.hito.workflow.region.Simulation.Report;
-import org.hito.workflow.region.Simulation.Succession;
+import org.hito.workflow.region.ProcessSimulation.Report;
+import org.hito.workflow.region.ProcessSimulation.Succession;
 
 /** Simulates a changed model beside the shipped one. Every path must work, and must pass the standard steps in the standard order. */
 final class SimulationCheck {
@@ -70,7 +70,7 @@ final class SimulationCheck {
                         .map(it -> steps.containsKey(start) ? it.set(unanswered) : it))
                 .toList();
         SimulatedVariables variables = new SimulatedVariables(index, own);
-        return new Run(index, steps, own, new Simulation(file, index, variables, steps.keySet()).run(starts));
+        return new Run(index, steps, own, new ProcessSimulation(file, index, variables, steps.keySet()).run(starts));
     }
 
     /** A failing path hides what follows it, so later findings wait until the earlier ones are fixed. */

@@ -23,21 +23,21 @@ record Vocabulary(Set<String> expressions, Set<String> variables, Set<String> me
     private static final Pattern GROUPS = Pattern.compile("candidateGroups=\"([^\"]+)\"");
 
     static Vocabulary of(Map<String, byte[]> models) {
-        Vocabulary words = new Vocabulary(new HashSet<>(), new HashSet<>(), new HashSet<>(), new HashSet<>());
-        words.expressions.add(REMINDER);
+        Vocabulary vocabulary = new Vocabulary(new HashSet<>(), new HashSet<>(), new HashSet<>(), new HashSet<>());
+        vocabulary.expressions.add(REMINDER);
         models.forEach((name, content) -> {
             if (name.endsWith(".bpmn")) {
                 String text = new String(content, StandardCharsets.UTF_8);
-                collect(EXPRESSION, 0, text, words.expressions);
-                collect(VARIABLE, 1, text, words.variables);
-                collect(MESSAGE, 1, text, words.messages);
+                collect(EXPRESSION, 0, text, vocabulary.expressions);
+                collect(VARIABLE, 1, text, vocabulary.variables);
+                collect(MESSAGE, 1, text, vocabulary.messages);
                 Matcher groups = GROUPS.matcher(text);
                 while (groups.find()) {
-                    words.roles.addAll(Arrays.asList(groups.group(1).split(",")));
+                    vocabulary.roles.addAll(Arrays.asList(groups.group(1).split(",")));
                 }
             }
         });
-        return words;
+        return vocabulary;
     }
 
     Vocabulary plus(Vocabulary other) {

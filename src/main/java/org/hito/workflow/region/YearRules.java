@@ -6,7 +6,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 import org.hito.workflow.region.FlowIndex.Node;
-import org.hito.workflow.region.Simulation.Succession;
+import org.hito.workflow.region.ProcessSimulation.Succession;
 
 /**
  * Validates a chamber's customised model of an initiative's operating year. The council must decide on the plan and on the
@@ -37,7 +37,7 @@ final class YearRules {
                                 .map(it -> ModelFault.error(
                                         file, it.previous().step(), "year-council", MethodCheck.COUNCIL)),
                         index.nodes().stream()
-                                .filter(runs(ProgressReports.FORM))
+                                .filter(runs(ProgressReportCounter.FORM))
                                 .flatMap(this::progressFault))
                 .toList();
     }
@@ -64,7 +64,7 @@ final class YearRules {
         if (beforeVote || later.contains(PLAN) || !later.contains(REPORT)) {
             return Stream.of(ModelFault.error(file, report.id(), "year-progress"));
         }
-        return ProgressReports.areBounded((BpmnModelInstance) report.element().getModelInstance())
+        return ProgressReportCounter.areBounded((BpmnModelInstance) report.element().getModelInstance())
                 ? Stream.empty()
                 : Stream.of(ModelFault.warning(
                         file, report.id(), "year-periods", "${quartersLeft > 0}", "${quartersLeft > 2}"));

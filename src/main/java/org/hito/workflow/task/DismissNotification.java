@@ -31,19 +31,19 @@ class DismissNotification implements ButtonCommand<UUID, None>, SubjectLoader<UU
     }
 
     @Override
-    public String page(UUID notice) {
+    public String page(UUID notification) {
         return "/inbox";
     }
 
     /** A notification that is addressed to others is not found. */
     @Override
-    public Permission permission(UUID notice) {
+    public Permission permission(UUID notification) {
         return Permission.granted();
     }
 
     @Override
-    public None execute(UUID notice) {
-        inAppNotifications.dismiss(notice);
+    public None execute(UUID notification) {
+        inAppNotifications.dismiss(notification);
         return None.NONE;
     }
 }

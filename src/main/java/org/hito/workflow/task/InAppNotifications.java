@@ -231,7 +231,7 @@ public class InAppNotifications {
                 .list();
     }
 
-    void dismiss(UUID notice) {
+    void dismiss(UUID notification) {
         Audience.PersonKeys personKeys = audience.of(currentUser.person());
         int dismissed = personKeys
                 .bind(jdbc.sql(
@@ -241,7 +241,7 @@ public class InAppNotifications {
                         ON CONFLICT (notice, person) DO UPDATE SET person = excluded.person
                         """
                                 .formatted(personKeys.to("key"))))
-                .param("notice", notice)
+                .param("notice", notification)
                 .update();
         if (dismissed == 0) {
             throw new NotFound("problem.notice-not-found");

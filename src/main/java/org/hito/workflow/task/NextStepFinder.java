@@ -103,8 +103,8 @@ public class NextStepFinder {
     private String now(TaskRow opened) {
         String own = SAID + opened.kebab() + (opened.due() == null ? ".open" : "");
         String day = opened.due() == null ? "" : dateFormatter.day(opened.due());
-        String said = messages.getMessage(own, new Object[] {day}, "", LocaleContextHolder.getLocale());
-        return said == null || said.isEmpty() ? next(opened, day) : said;
+        String text = messages.getMessage(own, new Object[] {day}, "", LocaleContextHolder.getLocale());
+        return text == null || text.isEmpty() ? next(opened, day) : text;
     }
 
     /** Describes the next task: its subject, who does it and its due date, as far as they are known. */

@@ -35,26 +35,26 @@ class ReadOnlyAnswers {
         for (FormEntry entry : entries.withoutBallots(businessKey)) {
             FormSchema source = forms.in(entry.deployment(), entry.form()).schema();
             for (FormField field : fields) {
-                source.field(field.key()).filter(it -> !it.readonly()).ifPresent(asked -> Optional.ofNullable(
+                source.field(field.key()).filter(it -> !it.readonly()).ifPresent(sourceField -> Optional.ofNullable(
                                 entry.data().get(field.key()))
-                        .flatMap(it -> convert(it, asked, field))
+                        .flatMap(it -> convert(it, sourceField, field))
                         .ifPresentOrElse(it -> initial.set(field.key(), it), () -> initial.remove(field.key())));
             }
         }
     }
 
     /** Empty if the read-only field cannot show an answer of that type. */
-    private static Optional<JsonNode> convert(JsonNode answer, FormField asked, FormField shown) {
+    private static Optional<JsonNode> convert(JsonNode answer, FormField sourceField, FormField shown) {
         if (shown.type().isText() && (answer.isString() || answer.isNumber())) {
-            return Optional.of(StringNode.valueOf(asked.options().stream()
+            return Optional.of(StringNode.valueOf(sourceField.options().stream()
                     .filter(it -> it.value().equals(answer.asString()))
                     .map(FormOption::label)
                     .findFirst()
                     .orElse(answer.asString())));
         }
         boolean sameChoice = shown.type().isChoice()
-                && asked.type().isChoice()
+                && sourceField.type().isChoice()
                 && shown.type().isMultipleChoice() == answer.isArray();
-        return sameChoice || shown.type() == asked.type() ? Optional.of(answer) : Optional.empty();
+        return sameChoice || shown.type() == sourceField.type() ? Optional.of(answer) : Optional.empty();
     }
 }

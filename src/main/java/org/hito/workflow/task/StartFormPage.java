@@ -168,14 +168,14 @@ public class StartFormPage {
     private final TaskBrowserForm browser;
     private final StartDrafts drafts;
     private final TransactionTemplate transaction;
-    private final HttpServletRequest asked;
+    private final HttpServletRequest servletRequest;
 
     StartFormPage(
-            TaskBrowserForm browser, StartDrafts drafts, TransactionTemplate transaction, HttpServletRequest asked) {
+            TaskBrowserForm browser, StartDrafts drafts, TransactionTemplate transaction, HttpServletRequest servletRequest) {
         this.browser = browser;
         this.drafts = drafts;
         this.transaction = transaction;
-        this.asked = asked;
+        this.servletRequest = servletRequest;
     }
 
     /** Marks the form as an edit of the stored values. It keeps the version that it was opened with until it is saved. */
@@ -289,7 +289,7 @@ public class StartFormPage {
         BooleanSupplier asks =
                 () -> Stream.concat(expected.stream(), doubts()).anyMatch(it -> !confirmed.contains(it.text()));
         String next = Objects.requireNonNull(transaction.execute(status -> {
-            String there = act.apply(data);
+            String destination = act.apply(data);
             if (asks.getAsBoolean() || question != null) {
                 // Run the command first and roll back, so that the user is never asked to confirm something that would
                 // then be rejected.
@@ -297,7 +297,7 @@ public class StartFormPage {
             } else {
                 drafts.drop(preparedForm);
             }
-            return there;
+            return destination;
         }));
         if (asks.getAsBoolean()) {
             return edited(pageLayout, preparedForm, typed, List.of(), model);
@@ -331,8 +331,8 @@ public class StartFormPage {
     }
 
     private String opened() {
-        String sent = asked.getParameter(OPENED);
-        String query = sent == null ? asked.getQueryString() : sent;
+        String sent = servletRequest.getParameter(OPENED);
+        String query = sent == null ? servletRequest.getQueryString() : sent;
         return query != null && QUERY.matcher(query).matches() ? query : "";
     }
 

@@ -57,7 +57,7 @@ public class StartForms {
                 deployed.of(process.definition(), process.form()),
                 FormPrefill.NONE,
                 JsonNodeFactory.instance.objectNode(),
-                new Topic(initiative, null).choosing(process.key()));
+                new StartFormSubject(initiative, null).choosing(process.key()));
     }
 
     @Transactional(propagation = Propagation.MANDATORY)

@@ -109,8 +109,8 @@ public class TaskBrowserForm {
 
     /** Returns the answers from earlier forms, with their documents. */
     private Map<String, FormView.PrefilledAnswer> earlierAnswers(PreparedForm preparedForm, @Nullable UUID initiative) {
-        Map<String, FormView.PrefilledAnswer> told = new HashMap<>(preparedForm.known());
-        told.replaceAll((path, prefilledAnswer) -> preparedForm
+        Map<String, FormView.PrefilledAnswer> prefilled = new HashMap<>(preparedForm.known());
+        prefilled.replaceAll((path, prefilledAnswer) -> preparedForm
                 .schema()
                 .field(path)
                 .filter(it -> it.type() == FieldType.FILES)
@@ -123,7 +123,7 @@ public class TaskBrowserForm {
                                 .flatMap(id -> document(initiative, id.asString("")).stream())
                                 .toList()))
                 .orElse(prefilledAnswer));
-        return told;
+        return prefilled;
     }
 
     private Optional<FormDocument> document(@Nullable UUID initiative, String id) {

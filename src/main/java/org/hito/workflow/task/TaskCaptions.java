@@ -37,10 +37,10 @@ public class TaskCaptions {
         /** Returns the caption for a page of the initiative, without the initiative's name. */
         public String textInInitiative() {
             String end = ": " + name(initiative);
-            String there = subject != null && subject.endsWith(end)
+            String shortSubject = subject != null && subject.endsWith(end)
                     ? subject.substring(0, subject.length() - end.length())
                     : subject;
-            return joined(there, name(project));
+            return joined(shortSubject, name(project));
         }
 
         /** Returns the caption for a page of the project. */
@@ -53,12 +53,12 @@ public class TaskCaptions {
         }
 
         private static String joined(@Nullable String... parts) {
-            List<String> said = new ArrayList<>();
+            List<String> captions = new ArrayList<>();
             Stream.of(parts)
                     .filter(Objects::nonNull)
-                    .filter(part -> said.stream().noneMatch(before -> before.contains(part)))
-                    .forEach(said::add);
-            return String.join(" · ", said);
+                    .filter(part -> captions.stream().noneMatch(before -> before.contains(part)))
+                    .forEach(captions::add);
+            return String.join(" · ", captions);
         }
     }
 
@@ -92,12 +92,12 @@ public class TaskCaptions {
                 .distinct()
                 .toList());
         Map<UUID, String> projectNames = projectNames(rows);
-        Map<String, String> told = loadSubjects(rows);
+        Map<String, String> subjectsByTask = loadSubjects(rows);
         return rows.stream()
                 .collect(Collectors.toMap(
                         TaskRow::id,
                         row -> new TaskCaption(
-                                told.get(row.id()),
+                                subjectsByTask.get(row.id()),
                                 named(row.project(), projectNames),
                                 named(row.initiative(), initiativeNames))));
     }
@@ -138,16 +138,16 @@ public class TaskCaptions {
         }
         List<TaskRow> rows = table.all(tasks);
         Map<UUID, String> projectNames = projectNames(rows);
-        Map<String, String> told = loadSubjects(rows);
-        Map<String, String> said = new HashMap<>();
-        rows.forEach(row -> said.put(
+        Map<String, String> subjectsByTask = loadSubjects(rows);
+        Map<String, String> captions = new HashMap<>();
+        rows.forEach(row -> captions.put(
                 row.id(),
                 TaskCaption.joined(
                         names.step(row).orElse(null),
-                        told.get(row.id()),
+                        subjectsByTask.get(row.id()),
                         row.project() == null ? null : projectNames.get(row.project()))));
-        said.values().removeIf(String::isEmpty);
-        return said;
+        captions.values().removeIf(String::isEmpty);
+        return captions;
     }
 
     /**

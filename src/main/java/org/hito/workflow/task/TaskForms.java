@@ -50,7 +50,7 @@ public class TaskForms {
             FormSchema schema,
             ObjectNode initial,
             ObjectNode data,
-            Topic topic,
+            StartFormSubject topic,
             Map<String, FormView.PrefilledAnswer> known) {
 
         /** Returns the form and version as the audit log refers to them. */
@@ -134,7 +134,7 @@ public class TaskForms {
         }
 
         /** Returns a copy that uses the draft of another topic. */
-        public PreparedForm on(Topic other) {
+        public PreparedForm on(StartFormSubject other) {
             return new PreparedForm(form, schema, initial, data, other, known);
         }
 
@@ -159,7 +159,7 @@ public class TaskForms {
     private final JsonMapper json;
     private final Map<String, FormHandler<?>> handlers;
     private final UnavailableTasks unavailable;
-    private final RepeatedDecisions decisions;
+    private final EarlierDecisionCleaner decisions;
     private final Map<String, FormSchema> translated = new ConcurrentHashMap<>();
 
     TaskForms(
@@ -171,7 +171,7 @@ public class TaskForms {
             JsonMapper json,
             List<FormHandler<?>> handlers,
             UnavailableTasks unavailable,
-            RepeatedDecisions decisions) {
+            EarlierDecisionCleaner decisions) {
         this.forms = forms;
         this.texts = texts;
         this.submission = submission;
@@ -237,7 +237,7 @@ public class TaskForms {
         known.data().properties().stream()
                 .filter(it -> !initial.has(it.getKey()))
                 .forEach(it -> initial.set(it.getKey(), it.getValue()));
-        PreparedForm preparedForm = handed(form, prefill, initial, task.draft(), new Topic(null, null), known);
+        PreparedForm preparedForm = handed(form, prefill, initial, task.draft(), new StartFormSubject(null, null), known);
         return handler.map(it -> preparedForm.offering(it.offered(row.facts(), preparedForm.schema())))
                 .orElse(preparedForm);
     }
@@ -286,11 +286,11 @@ public class TaskForms {
 
     /** The newest version of a command's form, with its initial data and options. */
     public PreparedForm blank(String formId, FormPrefill prefill, @Nullable UUID about) {
-        return handed(forms.latest(formId), prefill, json.createObjectNode(), null, new Topic(about, null), NOTHING);
+        return handed(forms.latest(formId), prefill, json.createObjectNode(), null, new StartFormSubject(about, null), NOTHING);
     }
 
     /** A form that was filled in before, with those answers. */
-    public PreparedForm again(DeployedForm form, FormPrefill prefill, ObjectNode answers, Topic topic) {
+    public PreparedForm again(DeployedForm form, FormPrefill prefill, ObjectNode answers, StartFormSubject topic) {
         return handed(form, prefill, FormDataValidator.carriedOver(form.schema(), answers), null, topic, NOTHING);
     }
 
@@ -299,7 +299,7 @@ public class TaskForms {
             FormPrefill prefill,
             ObjectNode initial,
             @Nullable String draft,
-            Topic topic,
+            StartFormSubject topic,
             Known known) {
         if (prefill.data() != null) {
             initial.setAll(prefill.data());

@@ -83,7 +83,7 @@ public class TaskProjection implements TaskWatcher {
         String partOf = router.module(ownerProcess).partOf(ownerProcess, businessKey);
         TaskScope scope = router.module(partOf).scope(partOf, businessKey);
         TaskAssignment assignment = assignments.of(task.getProcessDefinitionId(), element, form);
-        Optional<UUID> member = MemberSteps.member(execution);
+        Optional<UUID> member = MemberStepPlugin.member(execution);
         Route route = member.flatMap(router::toPerson)
                 .orElseGet(() -> router.route(partOf, businessKey, element, seat, assignment, scope));
         Integer term = term(process, assignment);

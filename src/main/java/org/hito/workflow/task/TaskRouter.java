@@ -51,7 +51,7 @@ class TaskRouter {
             Initiatives initiatives,
             People people) {
         scopes.forEach(it -> it.processes().forEach(process -> modules.put(process, it)));
-        this.ownProcesses = new OwnProcessScopes(scopes);
+        this.ownProcesses = new CustomProcessTaskScopes(scopes);
         this.assignees = assignees;
         this.members = members;
         this.initiatives = initiatives;

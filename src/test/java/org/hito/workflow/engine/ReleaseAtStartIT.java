@@ -94,7 +94,7 @@ class ReleaseAtStartIT extends ReleaseTestBase {
     void anotherInstancePicksUpTextsAndProblems(
             @Autowired RepositoryService repository, @Autowired Assignees assignees) {
         SearchableMessageSource texts = new SearchableMessageSource();
-        ActiveRegion other = new ActiveRegion(
+        ActiveReleaseCache other = new ActiveReleaseCache(
                 deployments, new DeployedTexts(repository, texts), texts, new ModelChecks(), assignees);
         other.poll();
         assertThat(other.problems()).isEmpty();

@@ -76,7 +76,7 @@ class ProjectAndYearRulesTest {
         String model = repeatingReportsWhile(comparison);
 
         assertThat(faults(YEAR, model)).isEmpty();
-        assertThat(ProgressReports.perYear(Bpmn.readModelFromStream(new ByteArrayInputStream(model.getBytes(UTF_8)))))
+        assertThat(ProgressReportCounter.perYear(Bpmn.readModelFromStream(new ByteArrayInputStream(model.getBytes(UTF_8)))))
                 .isEqualTo(reports);
     }
 

@@ -5,7 +5,7 @@ import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.hito.operation.year.YearLifecycle;
 import org.hito.operation.year.YearSubmissions;
-import org.hito.workflow.region.ProgressReports;
+import org.hito.workflow.region.ProgressReportCounter;
 import org.springframework.stereotype.Component;
 
 /**
@@ -26,7 +26,7 @@ class SubmitPlanDelegate implements JavaDelegate {
     @Override
     public void execute(DelegateExecution execution) {
         UUID year = UUID.fromString(execution.getProcessBusinessKey());
-        work.setPeriods(year, ProgressReports.perYear(execution.getBpmnModelInstance()));
+        work.setPeriods(year, ProgressReportCounter.perYear(execution.getBpmnModelInstance()));
         UUID item = ask.submitPlan(year);
         execution.setVariable("itemId", item.toString());
     }

@@ -26,7 +26,7 @@ import org.w3c.dom.Node;
  * Checks every element, attribute and expression of a BPMN file against {@code region/allowed-bpmn.properties}. Code and expressions that are
  * not permitted are errors. Anything else that is not listed is a warning, because a folder could contain it in an earlier release.
  */
-final class AllowList {
+final class BpmnAllowList {
 
     private static final Map<String, String> PREFIXES = Map.of(
             "http://www.omg.org/spec/BPMN/20100524/MODEL", "",
@@ -116,7 +116,7 @@ final class AllowList {
     private final Expressions conditions;
     private final List<ModelFault> faults;
 
-    private AllowList(String file, Expressions expressions, Expressions conditions, List<ModelFault> faults) {
+    private BpmnAllowList(String file, Expressions expressions, Expressions conditions, List<ModelFault> faults) {
         this.file = file;
         this.expressions = expressions;
         this.conditions = conditions;
@@ -136,7 +136,7 @@ final class AllowList {
         Expressions conditions = new Expressions(
                 vocabulary,
                 Stream.concat(declaredVariables(root), ownVariables.stream()).collect(Collectors.toSet()));
-        new AllowList(file, expressions, conditions, faults).element(root, "", true);
+        new BpmnAllowList(file, expressions, conditions, faults).element(root, "", true);
     }
 
     /** The engine never evaluates the mapping of an external task. {@link ExternalTaskCheck} checks it. */
@@ -159,7 +159,7 @@ final class AllowList {
                 };
         return Stream.concat(
                 attributes(element).filter(it -> declaring.contains(name(it))).map(Node::getNodeValue),
-                DomUtils.getChildElements(element).stream().flatMap(AllowList::declaredVariables));
+                DomUtils.getChildElements(element).stream().flatMap(BpmnAllowList::declaredVariables));
     }
 
     /** @param warn false inside an element that has already been reported */

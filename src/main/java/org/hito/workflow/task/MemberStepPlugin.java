@@ -23,7 +23,7 @@ import org.springframework.stereotype.Component;
  * Beans are looked up lazily, because the engine is created first.
  */
 @Component
-class MemberSteps extends AbstractProcessEnginePlugin {
+class MemberStepPlugin extends AbstractProcessEnginePlugin {
 
     private static final String MEMBER = "step.member";
 
@@ -33,7 +33,7 @@ class MemberSteps extends AbstractProcessEnginePlugin {
     private final ObjectProvider<TaskRouter> routers;
     private final ObjectProvider<TaskAssignments> assignments;
 
-    MemberSteps(ObjectProvider<TaskRouter> routers, ObjectProvider<TaskAssignments> assignments) {
+    MemberStepPlugin(ObjectProvider<TaskRouter> routers, ObjectProvider<TaskAssignments> assignments) {
         this.routers = routers;
         this.assignments = assignments;
     }

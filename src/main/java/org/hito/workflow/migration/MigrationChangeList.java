@@ -7,12 +7,12 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 
 /** Collects localised descriptions of what migrating an initiative to new process models changes. */
-final class ChangeList {
+final class MigrationChangeList {
 
     private final List<MigrationChange> changes = new ArrayList<>();
     private final MessageSource messages;
 
-    ChangeList(MessageSource messages) {
+    MigrationChangeList(MessageSource messages) {
         this.messages = messages;
     }
 

@@ -10,7 +10,7 @@ import org.hito.workflow.region.ConnectedModel;
  * Creates Camunda's model caches. They pass each BPMN model through {@link ConnectedModel}, so that its nodes list their
  * incoming and outgoing flows correctly.
  */
-class ConnectedModels implements CacheFactory {
+class ConnectedModelCacheFactory implements CacheFactory {
 
     @Override
     public <T> Cache<String, T> createCache(int capacity) {

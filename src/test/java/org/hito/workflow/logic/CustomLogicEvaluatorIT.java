@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import tools.jackson.databind.node.ObjectNode;
 
-class OwnLogicIT extends ReleaseTestBase {
+class CustomLogicEvaluatorIT extends ReleaseTestBase {
 
     private static final String NEXT = "assess-environment";
     private static final String DATE = "{'type':'datetime','subtype':'date','key':'start','dateLabel':'Inicio'}";

@@ -14,9 +14,9 @@ import org.camunda.bpm.model.xml.instance.ModelElementInstance;
  * Validates the call activities that call a chamber-defined process. They must not call a request, and need no variable
  * mappings to share form answers, because Hito passes the business key.
  */
-final class OwnCallCheck {
+final class CustomCallActivityCheck {
 
-    private OwnCallCheck() {}
+    private CustomCallActivityCheck() {}
 
     static void check(String file, BpmnModelInstance model, Map<String, byte[]> all, List<ModelFault> faults) {
         for (CallActivity call : model.getModelElementsByType(CallActivity.class)) {
@@ -27,7 +27,7 @@ final class OwnCallCheck {
                         if (RequestModel.of(called).isPresent()) {
                             faults.add(ModelFault.error(file, call.getId(), "call-request"));
                         } else if (!ModelFiles.withForms(called).isEmpty()
-                                && !StandardSteps.extensions(call).allMatch(OwnCallCheck::isImplied)) {
+                                && !StandardSteps.extensions(call).allMatch(CustomCallActivityCheck::isImplied)) {
                             faults.add(ModelFault.error(file, call.getId(), "call-mapping"));
                         }
                     });

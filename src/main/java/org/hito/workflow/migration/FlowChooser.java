@@ -12,13 +12,13 @@ import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
  * Decides which outgoing flows a process instance would take at an element of the model that it is migrated to. Choices that
  * the instance has made are kept, and new conditions are evaluated.
  */
-final class Choices {
+final class FlowChooser {
 
     private final Collection<SequenceFlow> taken;
-    private final Replay.Facts facts;
+    private final MigrationReplay.Facts facts;
 
     /** @param taken the flows that the instance took, in the model that it has followed */
-    Choices(Collection<SequenceFlow> taken, Replay.Facts facts) {
+    FlowChooser(Collection<SequenceFlow> taken, MigrationReplay.Facts facts) {
         this.taken = taken;
         this.facts = facts;
     }

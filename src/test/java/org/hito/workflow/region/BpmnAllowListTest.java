@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class AllowListTest {
+class BpmnAllowListTest {
 
     private static final String FILE = "bpmn/creation/phase-strategy.bpmn";
     private static final String TASK = "id=\"UserTask_MapCluster\"";

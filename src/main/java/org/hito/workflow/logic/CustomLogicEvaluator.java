@@ -23,14 +23,14 @@ import org.springframework.stereotype.Component;
  * store, such as form answers.
  */
 @Component
-class OwnLogic {
+class CustomLogicEvaluator {
 
     private final ProcessAnswers answers;
     private final Decisions decisions;
     private final List<TaskScopes> scopes;
     private final AuditLog auditLog;
 
-    OwnLogic(ProcessAnswers answers, Decisions decisions, List<TaskScopes> scopes, AuditLog auditLog) {
+    CustomLogicEvaluator(ProcessAnswers answers, Decisions decisions, List<TaskScopes> scopes, AuditLog auditLog) {
         this.answers = answers;
         this.decisions = decisions;
         this.scopes = scopes;

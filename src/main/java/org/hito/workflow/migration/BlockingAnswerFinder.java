@@ -12,15 +12,15 @@ import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
  * Finds, during a migration, the earlier form answers for which a gateway of the new model would have sent the process
  * instance back instead of letting it reach its current step.
  */
-final class Rejections {
+final class BlockingAnswerFinder {
 
     private final FlowGraph source;
     private final FlowGraph target;
-    private final Replay path;
+    private final MigrationReplay path;
     private final Set<FlowNode> ahead;
 
     /** @param ahead the instance's positions in the new model, and all that follows them */
-    Rejections(FlowGraph source, FlowGraph target, Replay path, Set<FlowNode> ahead) {
+    BlockingAnswerFinder(FlowGraph source, FlowGraph target, MigrationReplay path, Set<FlowNode> ahead) {
         this.source = source;
         this.target = target;
         this.path = path;

@@ -7,9 +7,9 @@ import org.camunda.bpm.engine.repository.Resource;
 import org.hito.workflow.region.RegionModels;
 
 /** Reads the models and forms that the chamber has customised or added from a Camunda deployment. */
-final class DeployedRegion {
+final class DeployedRegionFiles {
 
-    private DeployedRegion() {}
+    private DeployedRegionFiles() {}
 
     static SortedMap<String, byte[]> files(RepositoryService repository, String deployment) {
         SortedMap<String, byte[]> files = new TreeMap<>();

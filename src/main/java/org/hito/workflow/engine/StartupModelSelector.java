@@ -19,9 +19,9 @@ import org.springframework.stereotype.Component;
  * since the last startup, or else those already deployed. A restart therefore never undoes the activation of a release.
  */
 @Component
-class RegionSource {
+class StartupModelSelector {
 
-    private static final Logger LOG = LoggerFactory.getLogger(RegionSource.class);
+    private static final Logger LOG = LoggerFactory.getLogger(StartupModelSelector.class);
     private static final String NONE = "none";
 
     /** The engine property with the hash of the folder that was last applied, or {@link #NONE}. */
@@ -32,7 +32,7 @@ class RegionSource {
     private final ModelChecks checks;
     private final ObjectProvider<InitialModels> initial;
 
-    RegionSource(
+    StartupModelSelector(
             Deployments deployments,
             ManagementService management,
             ModelChecks checks,

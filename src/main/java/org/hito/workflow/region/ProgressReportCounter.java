@@ -14,14 +14,14 @@ import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
  * Counts the progress reports that the BPMN model of an initiative's operating year requires, whether they are modelled as a
  * loop or in sequence.
  */
-public final class ProgressReports {
+public final class ProgressReportCounter {
 
     static final String FORM = "report-quarter";
 
     private static final String COUNTDOWN = "quartersLeft";
     private static final int QUARTERS = 4;
 
-    private ProgressReports() {}
+    private ProgressReportCounter() {}
 
     /** The number of reporting periods in a full year, from 1 to 4. A year without progress reports is one period. */
     public static int perYear(BpmnModelInstance model) {

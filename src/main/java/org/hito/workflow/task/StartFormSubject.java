@@ -12,25 +12,25 @@ import org.jspecify.annotations.Nullable;
  * @param about the initiative, body or firm that the form was opened for, or null for the community
  * @param chosen a record, such as a firm, that was chosen before opening the form, or null
  */
-public record Topic(@Nullable UUID about, @Nullable UUID chosen) {
+public record StartFormSubject(@Nullable UUID about, @Nullable UUID chosen) {
 
     /** Reads what {@link #toString()} wrote. */
-    public static Topic of(String text) {
+    public static StartFormSubject of(String text) {
         String[] parts = text.split("/", 2);
-        return new Topic(
+        return new StartFormSubject(
                 Ids.find(parts[0]).orElse(null),
                 parts.length == 1 ? null : Ids.find(parts[1]).orElse(null));
     }
 
     /** @param thing its id, or any other text that identifies it */
-    Topic choosing(String thing) {
-        return new Topic(
+    StartFormSubject choosing(String thing) {
+        return new StartFormSubject(
                 about, Ids.find(thing).orElseGet(() -> UUID.nameUUIDFromBytes(thing.getBytes(StandardCharsets.UTF_8))));
     }
 
     /** Adds the choice that the submitting page carries, unless this topic already has one. */
-    Topic on(@Nullable String page) {
-        Topic sent = page == null ? this : of(page);
+    StartFormSubject on(@Nullable String page) {
+        StartFormSubject sent = page == null ? this : of(page);
         return chosen == null && Objects.equals(sent.about, about) ? sent : this;
     }
 

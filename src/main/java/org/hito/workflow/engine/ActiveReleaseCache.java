@@ -24,9 +24,9 @@ import org.springframework.transaction.event.TransactionalEventListener;
  * and decision tables need no such refresh, because their caches are keyed by version.
  */
 @Component
-class ActiveRegion implements RegionProblems {
+class ActiveReleaseCache implements RegionProblems {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ActiveRegion.class);
+    private static final Logger LOG = LoggerFactory.getLogger(ActiveReleaseCache.class);
 
     private String loadedDeployment = "";
     private volatile List<ModelFault> faults = List.of();
@@ -40,7 +40,7 @@ class ActiveRegion implements RegionProblems {
     private final ModelChecks checks;
     private final Assignees assignees;
 
-    ActiveRegion(
+    ActiveReleaseCache(
             Deployments deployments,
             DeployedTexts deployedTexts,
             SearchableMessageSource texts,

@@ -19,7 +19,7 @@ import org.hito.workflow.region.TaskAssignment;
  * A BPMN parse listener for call activities that call a chamber-defined process. It passes on the caller's business key and
  * initiative, and binds the call to the same deployment.
  */
-final class OwnCalls extends AbstractBpmnParseListener {
+final class CustomCallActivityListener extends AbstractBpmnParseListener {
 
     private static final String INITIATIVE = "initiativeId";
 

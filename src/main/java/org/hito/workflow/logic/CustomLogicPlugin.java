@@ -30,22 +30,22 @@ import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
 /**
- * A Camunda plugin that lets {@link OwnLogic} evaluate a chamber's own decision tables and variables. It looks that bean up
+ * A Camunda plugin that lets {@link CustomLogicEvaluator} evaluate a chamber's own decision tables and variables. It looks that bean up
  * lazily, because the engine is created first.
  */
 @Component
 @Order(Ordering.DEFAULT_ORDER + 3)
-class OwnLogicPlugin extends AbstractCamundaConfiguration {
+class CustomLogicPlugin extends AbstractCamundaConfiguration {
 
     private final ApplicationContext application;
 
-    OwnLogicPlugin(ApplicationContext application) {
+    CustomLogicPlugin(ApplicationContext application) {
         this.application = application;
     }
 
     @Override
     public void preInit(SpringProcessEngineConfiguration engine) {
-        engine.setCacheFactory(new ConnectedModels());
+        engine.setCacheFactory(new ConnectedModelCacheFactory());
         // The default manager was created before EngineSettings limited the beans, and would resolve all of them.
         engine.setExpressionManager(
                 new SpringExpressionManager(application, Objects.requireNonNull(engine.getBeans())) {
@@ -62,7 +62,7 @@ class OwnLogicPlugin extends AbstractCamundaConfiguration {
                         return resolvers;
                     }
                 });
-        ParseListeners.add(engine, new OwnCalls());
+        ParseListeners.add(engine, new CustomCallActivityListener());
         ParseListeners.add(engine, new AbstractBpmnParseListener() {
             @Override
             public void parseProcess(Element element, ProcessDefinitionEntity process) {
@@ -88,8 +88,8 @@ class OwnLogicPlugin extends AbstractCamundaConfiguration {
         }
     }
 
-    private OwnLogic logic() {
-        return application.getBean(OwnLogic.class);
+    private CustomLogicEvaluator logic() {
+        return application.getBean(CustomLogicEvaluator.class);
     }
 
     /** Comes last, so an answer can never hide one of Hito's variables or beans. */

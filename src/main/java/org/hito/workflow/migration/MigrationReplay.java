@@ -22,7 +22,7 @@ import org.camunda.bpm.model.bpmn.instance.UserTask;
  * the instance has made are kept. New conditions are evaluated, unless they need the answers of a step that is still to be
  * done.
  */
-final class Replay {
+final class MigrationReplay {
 
     /** The data of the instance. */
     interface Facts {
@@ -42,7 +42,7 @@ final class Replay {
     private static final Pattern NAME = Pattern.compile("\\w+");
 
     private final Set<String> known;
-    private final Choices choices;
+    private final FlowChooser flowChooser;
     private final Predicate<FlowNode> stop;
     private final Facts facts;
 
@@ -58,9 +58,9 @@ final class Replay {
      * @param taken the flows that it took, in the model that it has followed
      * @param stop the elements before which the path ends
      */
-    Replay(FlowNode from, Set<String> known, Collection<SequenceFlow> taken, Predicate<FlowNode> stop, Facts facts) {
+    MigrationReplay(FlowNode from, Set<String> known, Collection<SequenceFlow> taken, Predicate<FlowNode> stop, Facts facts) {
         this.known = Set.copyOf(known);
-        this.choices = new Choices(taken, facts);
+        this.flowChooser = new FlowChooser(taken, facts);
         this.stop = stop;
         this.facts = facts;
         follow(from);
@@ -117,7 +117,7 @@ final class Replay {
                         && skipped
                         && node instanceof ExclusiveGateway
                         && node.getOutgoing().size() > 1);
-        for (SequenceFlow flow : waits ? FlowGraph.outgoing(node) : choices.at(node)) {
+        for (SequenceFlow flow : waits ? FlowGraph.outgoing(node) : flowChooser.at(node)) {
             if (stop.test(flow.getTarget())) {
                 arrivals.add(flow);
             } else {
@@ -145,7 +145,7 @@ final class Replay {
 
     /** The flows that the stored answers choose. */
     List<SequenceFlow> chosenAt(FlowNode node) {
-        return choices.at(node);
+        return flowChooser.at(node);
     }
 
     /** The tasks on the path that can be done again, and whose fields a condition after the element reads. */

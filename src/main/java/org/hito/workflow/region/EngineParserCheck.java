@@ -15,9 +15,9 @@ import org.camunda.bpm.engine.impl.persistence.entity.DeploymentEntity;
  * Validates a BPMN file with Camunda's own parser, without starting an engine, so that an accepted model can also be
  * deployed.
  */
-final class EngineParse extends StandaloneProcessEngineConfiguration {
+final class EngineParserCheck extends StandaloneProcessEngineConfiguration {
 
-    private EngineParse() {
+    private EngineParserCheck() {
         setExpressionManager(new JuelExpressionManager() {
             @Override
             public Expression createExpression(String expression) {
@@ -30,7 +30,7 @@ final class EngineParse extends StandaloneProcessEngineConfiguration {
     }
 
     static List<ModelFault> faults(String file, byte[] content) {
-        EngineParse settings = new EngineParse();
+        EngineParserCheck settings = new EngineParserCheck();
         Context.setProcessEngineConfiguration(settings);
         try {
             new BpmnParser(settings.getExpressionManager(), MemberStep::parse)

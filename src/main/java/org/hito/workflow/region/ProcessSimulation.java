@@ -28,7 +28,7 @@ import org.hito.workflow.region.FlowIndex.Trigger;
  * Simulates a BPMN process to validate it. It visits every state that an instance can reach: with every answer, every event,
  * and parallel steps in every order.
  */
-final class Simulation {
+final class ProcessSimulation {
 
     static final int MAX_STATES = 50_000;
 
@@ -62,7 +62,7 @@ final class Simulation {
     private final Deque<Marking> pending = new ArrayDeque<>();
 
     /** @param standardSteps the elements whose order is reported */
-    Simulation(String file, FlowIndex index, SimulatedVariables variables, Set<String> standardSteps) {
+    ProcessSimulation(String file, FlowIndex index, SimulatedVariables variables, Set<String> standardSteps) {
         this.file = file;
         this.index = index;
         this.variables = variables;

@@ -7,7 +7,7 @@ import java.util.Set;
  * Supplies the {@link TaskScope} of a task in a chamber-defined process. No module knows such a process by its id, so it
  * delegates to the module that recognises the business key.
  */
-record OwnProcessScopes(List<TaskScopes> modules) implements TaskScopes {
+record CustomProcessTaskScopes(List<TaskScopes> modules) implements TaskScopes {
 
     @Override
     public Set<String> processes() {

@@ -16,12 +16,12 @@ import tools.jackson.databind.node.ObjectNode;
  * accident.
  */
 @Component
-class RepeatedDecisions {
+class EarlierDecisionCleaner {
 
     private final ConditionInputs conditions;
     private final TaskAssignments assignments;
 
-    RepeatedDecisions(ConditionInputs conditions, TaskAssignments assignments) {
+    EarlierDecisionCleaner(ConditionInputs conditions, TaskAssignments assignments) {
         this.conditions = conditions;
         this.assignments = assignments;
     }
