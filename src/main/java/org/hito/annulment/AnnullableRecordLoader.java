@@ -26,7 +26,8 @@ public class AnnullableRecordLoader implements SubjectLoader<AnnullableRecord> {
 
     private final Annulments annulments;
 
-    AnnullableRecordLoader(ObjectProvider<Annullable<?>> beans, ObjectProvider<Annullable.Source> sources, Annulments annulments) {
+    AnnullableRecordLoader(
+            ObjectProvider<Annullable<?>> beans, ObjectProvider<Annullable.Source> sources, Annulments annulments) {
         this.types = SingletonSupplier.of(
                 () -> Stream.concat(beans.stream(), sources.stream().map(Annullable.Source::annullable))
                         .sorted(Comparator.comparing(Annullable::type))

@@ -127,7 +127,8 @@ public class AuditLogVerifier {
     /** @param problems the problems found by this verification */
     private record StreamResult(String stream, long entries, List<Problem> problems) {}
 
-    private StreamResult walk(String stream, SavedStreamHeads savedStreamHeads, CommitsSinceCheckpoint commitsSinceCheckpoint) {
+    private StreamResult walk(
+            String stream, SavedStreamHeads savedStreamHeads, CommitsSinceCheckpoint commitsSinceCheckpoint) {
         StreamVerification walk = new StreamVerification(
                 jdbc, json, stream, savedStreamHeads, StreamHead.START, commitsSinceCheckpoint.check());
         List<Problem> problems = walk.problems();

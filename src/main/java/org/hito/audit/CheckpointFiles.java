@@ -253,7 +253,8 @@ final class CheckpointFiles {
             JsonNode kept = json.readTree(file.toFile());
             String statementText = kept.path("statement").asString("");
             String publicKey = kept.path("publicKey").asString("");
-            return CheckpointKey.signed(publicKey, statementText, kept.path("signature").asString(""))
+            return CheckpointKey.signed(
+                            publicKey, statementText, kept.path("signature").asString(""))
                     ? new SignedCheckpoint(hash(statementText), publicKey, json.readTree(statementText))
                     : null;
         } catch (JacksonException notWhole) {
@@ -277,8 +278,8 @@ final class CheckpointFiles {
     ExportedCheckpoint seen(String content) {
         JsonNode kept = json.readTree(content);
         String statementText = kept.path("statement").asString("");
-        SignedCheckpoint signed =
-                new SignedCheckpoint(hash(statementText), kept.path("publicKey").asString(""), json.readTree(statementText));
+        SignedCheckpoint signed = new SignedCheckpoint(
+                hash(statementText), kept.path("publicKey").asString(""), json.readTree(statementText));
         return new ExportedCheckpoint(content, signed.hash(), signed.heads());
     }
 

@@ -256,7 +256,8 @@ public class Checkpoints {
                         now)
                 .forEach(it -> add(all, it));
         all.replaceAll(it -> commitsSinceCheckpoint.withSignedAfter(
-                it, Math.max(heads.getOrDefault(it.stream(), StreamHead.START).seq(), savedStreamHeads.last(it.stream()))));
+                it,
+                Math.max(heads.getOrDefault(it.stream(), StreamHead.START).seq(), savedStreamHeads.last(it.stream()))));
         heads.keySet().removeAll(AuditLogAlarm.broken(all));
 
         List<Signer> met = commitsSinceCheckpoint.signers(now);

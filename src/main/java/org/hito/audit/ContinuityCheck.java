@@ -96,7 +96,12 @@ final class ContinuityCheck {
     /** The number of the last entry before the first invalid one. */
     long validUntil(String stream, SavedStreamHeads savedStreamHeads) {
         return new StreamVerification(
-                        jdbc, json, stream, savedStreamHeads, StreamHead.START, new CommitCheck(jdbc, it -> Long.MAX_VALUE))
+                        jdbc,
+                        json,
+                        stream,
+                        savedStreamHeads,
+                        StreamHead.START,
+                        new CommitCheck(jdbc, it -> Long.MAX_VALUE))
                 .problems().stream()
                         .mapToLong(it -> Math.max(0, it.seq() - 1))
                         .min()

@@ -107,8 +107,8 @@ public class RecordCheck {
         UUID next = new UUID(initiative.getMostSignificantBits(), initiative.getLeastSignificantBits() + 1);
         Share share = new Share(initiative, next, true);
         List<Difference> found = new ArrayList<>();
-        moment.executeWithoutResult(status ->
-                compare(kinds, logged.of(kinds, List.of(history)), it -> it.rows().of(share), found));
+        moment.executeWithoutResult(status -> compare(
+                kinds, logged.of(kinds, List.of(history)), it -> it.rows().of(share), found));
         Set<String> names = kinds.stream().map(Comparison::name).collect(Collectors.toSet());
         remember(it -> it.stream().equals(history) && names.contains(it.kind()), withoutDuplicates(found));
     }
@@ -143,8 +143,8 @@ public class RecordCheck {
      */
     public List<Difference> named(Set<AuditStream> histories, Set<String> names, Set<String> ids) {
         List<Comparison> selected = kinds(it -> names.contains(it.name()));
-        List<Difference> found = Objects.requireNonNull(
-                moment.execute(status -> differences(selected, histories, null, it -> it.named(ids), it -> it.only(ids))));
+        List<Difference> found = Objects.requireNonNull(moment.execute(
+                status -> differences(selected, histories, null, it -> it.named(ids), it -> it.only(ids))));
         remember(it -> names.contains(it.kind()) && it.ids().values().stream().anyMatch(ids::contains), found);
         return found;
     }

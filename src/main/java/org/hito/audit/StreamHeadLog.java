@@ -161,8 +161,8 @@ class StreamHeadLog {
         try (Stream<String> lines = Files.lines(file, StandardCharsets.ISO_8859_1)) {
             lines.map(LINE::matcher)
                     .filter(Matcher::matches)
-                    .forEach(it ->
-                            savedStreamHeads.add(it.group(1), new StreamHead(Long.parseLong(it.group(2)), it.group(3))));
+                    .forEach(it -> savedStreamHeads.add(
+                            it.group(1), new StreamHead(Long.parseLong(it.group(2)), it.group(3))));
         } catch (NoSuchFileException covered) {
             LOG.debug("A checkpoint has just covered {}", file);
         }

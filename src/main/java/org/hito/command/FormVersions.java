@@ -107,7 +107,8 @@ public class FormVersions {
         input.put(FormVersion.PARAMETER, List.of(ofFields(fields)));
         EditConflict conflict =
                 new EditConflict(log == null ? null : changes.of(log).orElse(null), theirs, contested);
-        throw new StaleEditException(new StaleEditException.Page(conflict, mine, input, RequestPaths.of(request), back));
+        throw new StaleEditException(
+                new StaleEditException.Page(conflict, mine, input, RequestPaths.of(request), back));
     }
 
     private static boolean conflicts(FormVersion opened, EditField field, MultiValueMap<String, String> posted) {

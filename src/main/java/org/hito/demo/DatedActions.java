@@ -13,7 +13,8 @@ class DatedActions implements Storyline {
 
     DatedActions(DemoActionRunner acts, List<Action> actions) {
         this.acts = acts;
-        this.actions = actions.stream().sorted(Comparator.comparing(Action::day)).toList();
+        this.actions =
+                actions.stream().sorted(Comparator.comparing(Action::day)).toList();
     }
 
     /** @param alone as for {@link Storyline#needsOwnTransaction} */

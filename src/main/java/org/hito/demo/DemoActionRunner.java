@@ -204,11 +204,13 @@ class DemoActionRunner {
     /** Gives each row the answer whose word it contains. The other rows get the generic answers in turn. */
     private ArrayNode answerRows(ArrayNode rows, ArrayNode storyAnswers) {
         ArrayNode answers = json.createArrayNode();
-        List<JsonNode> any = storyAnswers.valueStream().filter(it -> !it.has(TO)).toList();
+        List<JsonNode> any =
+                storyAnswers.valueStream().filter(it -> !it.has(TO)).toList();
         int next = 0;
         for (JsonNode row : rows) {
             String rowText = row.toString();
-            JsonNode own = storyAnswers.valueStream()
+            JsonNode own = storyAnswers
+                    .valueStream()
                     .filter(it -> it.has(TO) && rowText.contains(it.get(TO).asString()))
                     .findFirst()
                     .orElse(null);
@@ -226,8 +228,7 @@ class DemoActionRunner {
     JsonNode withEvidence(JsonNode node, UUID initiative, String form) {
         if (node.isString() && node.asString().endsWith(".pdf")) {
             String name = node.asString();
-            byte[] content =
-                    DemoPdf.titled(name.replace(".pdf", ""), "Documento inventado de la demostración de Hito");
+            byte[] content = DemoPdf.titled(name.replace(".pdf", ""), "Documento inventado de la demostración de Hito");
             return json.getNodeFactory()
                     .stringNode(
                             upload.execute(initiative, name, content, form).id().toString());

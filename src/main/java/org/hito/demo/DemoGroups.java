@@ -50,7 +50,8 @@ class DemoGroups {
     }
 
     private ObjectNode answers(WorkingGroupStory groupStory) {
-        ObjectNode data = json.createObjectNode().put("theme", groupStory.theme()).put("purpose", groupStory.purpose());
+        ObjectNode data =
+                json.createObjectNode().put("theme", groupStory.theme()).put("purpose", groupStory.purpose());
         data.set(
                 "members",
                 json.valueToTree(groupStory.members().stream().map(acts::id).toList()));

@@ -123,7 +123,8 @@ class DemoProjects {
             boolean gate = GATES.contains(task.kebab());
             work(projectStory, task, project, gate ? projectStory.gates().get(decided) : null);
             boolean awaitsAnswer = open(initiative, project).anyMatch(it -> ASKED.contains(it.kebab()));
-            return in(awaitsAnswer ? DAYS_TO_ANSWER : projectStory.every(), gate ? nextStep.step() + 1 : nextStep.step());
+            return in(
+                    awaitsAnswer ? DAYS_TO_ANSWER : projectStory.every(), gate ? nextStep.step() + 1 : nextStep.step());
         }
 
         private NextStep in(int days, int step) {
@@ -135,7 +136,9 @@ class DemoProjects {
         ObjectNode storyAnswers =
                 texts.answers(PROPOSE, Map.of(PROPOSE, projectStory.proposal()), projectStory.words(), acts.today());
         if (storyAnswers.has(GROUP)) {
-            storyAnswers.put(GROUP, groups.id(initiative, storyAnswers.path(GROUP).asString()).toString());
+            storyAnswers.put(
+                    GROUP,
+                    groups.id(initiative, storyAnswers.path(GROUP).asString()).toString());
         }
         acts.run(projectStory.by(), () -> commands.submit(ProposeProjectStart.class, initiative, storyAnswers));
     }

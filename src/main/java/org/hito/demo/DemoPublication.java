@@ -40,11 +40,13 @@ class DemoPublication {
 
     Storyline of(PublicationStory publicationStory) {
         List<Action> all = new ArrayList<>();
-        publicationStory.before()
-                .forEach(
-                        it -> all.add(new Action(it.by(), it.day(), () -> recordCommunication(publicationStory.initiative(), it))));
+        publicationStory
+                .before()
+                .forEach(it -> all.add(
+                        new Action(it.by(), it.day(), () -> recordCommunication(publicationStory.initiative(), it))));
         all.add(new Action(publicationStory.by(), publicationStory.day(), () -> submit(publicationStory)));
-        all.add(new Action(publicationStory.approvedBy(), publicationStory.day().plusDays(1), () -> approve(publicationStory)));
+        all.add(new Action(
+                publicationStory.approvedBy(), publicationStory.day().plusDays(1), () -> approve(publicationStory)));
         return new DatedActions(acts, all);
     }
 
@@ -58,7 +60,9 @@ class DemoPublication {
     private void submit(PublicationStory publicationStory) {
         UUID initiative = initiatives.named(publicationStory.initiative());
         ObjectNode data = publicationStory.data().deepCopy();
-        data.set(FIGURES, commands.form(PreparePublicPage.class, initiative).initial().get(FIGURES));
+        data.set(
+                FIGURES,
+                commands.form(PreparePublicPage.class, initiative).initial().get(FIGURES));
         PageVersion made = commands.submit(PreparePublicPage.class, initiative, data);
         runner.run(SubmitPublicPage.class, Target.of(initiative).with("number", made.number()));
     }
@@ -68,7 +72,7 @@ class DemoPublication {
         acts.open(publicationStory.approvedBy(), initiative).stream()
                 .filter(it -> it.definition().equals(APPROVE))
                 .findFirst()
-                .ifPresent(it ->
-                        acts.complete(publicationStory.approvedBy(), initiative, it.id(), it.definition(), Map.of(), Map.of()));
+                .ifPresent(it -> acts.complete(
+                        publicationStory.approvedBy(), initiative, it.id(), it.definition(), Map.of(), Map.of()));
     }
 }

@@ -72,7 +72,9 @@ class DemoResults {
             case "register" -> demoOrganisations.importFile();
             case "firms" ->
                 runner.run(
-                        RecordMeasurementLines.class, Target.of(initiative), new RecordMeasurementLines.RecordLinesRequest(text(it), null));
+                        RecordMeasurementLines.class,
+                        Target.of(initiative),
+                        new RecordMeasurementLines.RecordLinesRequest(text(it), null));
             case "indicator" -> commands.submit(DefineIndicator.class, initiative, it.data());
             case "design" -> commands.submit(DesignEvaluation.class, initiative, it.data());
             case "targets" -> commands.submit(AddTargets.class, named(initiative, it), it.data());

@@ -182,7 +182,8 @@ class DemoSession {
     /** @return the session's planned start time */
     private Instant convene(SessionStory sessionStory, List<Item> agenda) {
         UUID council = bodies.council();
-        Instant planned = calendar.at(noticePeriod.firstDay(councils.get(council).rule()), BEGIN);
+        Instant planned =
+                calendar.at(noticePeriod.firstDay(councils.get(council).rule()), BEGIN);
         convene.execute(new ConveneSession.Plan(
                 council,
                 acts.id(SECRETARY),

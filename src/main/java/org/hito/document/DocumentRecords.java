@@ -91,7 +91,8 @@ class DocumentRecords implements RecordDeclaration {
     private List<Comparison> comparisons() {
         List<String> loggedFields = List.of("name", SIZE, TYPE, EVIDENCE, AUTHOR, AT);
         return List.of(
-                new Comparison(PageFiles.KIND, UPLOADED, ID, loggedFields, Match.EACH, new Files(TOLD)).since(SIZE, TYPE, AT),
+                new Comparison(PageFiles.KIND, UPLOADED, ID, loggedFields, Match.EACH, new Files(TOLD))
+                        .since(SIZE, TYPE, AT),
                 // finds the files whose content does not match the hash in their row
                 new Comparison(PageFiles.KIND, UPLOADED, ID, List.of(EVIDENCE), Match.SOME, new Files(CHANGED)));
     }
@@ -136,7 +137,8 @@ class DocumentRecords implements RecordDeclaration {
     }
 
     private static List<Row> rows(JdbcClient.StatementSpec statement) {
-        return statement.query((row, n) -> {
+        return statement
+                .query((row, n) -> {
                     String id = row.getString("id");
                     return new Row(
                             AuditStream.initiative(row.getObject("initiative", UUID.class)),

@@ -47,7 +47,8 @@ public class FileIntegrityCheck {
     }
 
     private Set<String> changedNow(UUID initiative, Collection<String> ids) {
-        List<UUID> requestedIds = ids.stream().flatMap(it -> Ids.find(it).stream()).toList();
+        List<UUID> requestedIds =
+                ids.stream().flatMap(it -> Ids.find(it).stream()).toList();
         if (requestedIds.isEmpty()) {
             return Set.of();
         }
@@ -59,8 +60,8 @@ public class FileIntegrityCheck {
                 .list()
                 .stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
-        Map<String, String> sealed =
-                recordedHashes(initiative, requestedIds.stream().map(UUID::toString).collect(Collectors.toSet()));
+        Map<String, String> sealed = recordedHashes(
+                initiative, requestedIds.stream().map(UUID::toString).collect(Collectors.toSet()));
         return ids.stream()
                 .filter(it -> !Objects.equals(found.get(it), sealed.get(it)))
                 .collect(Collectors.toSet());

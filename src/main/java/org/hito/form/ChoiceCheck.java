@@ -33,7 +33,8 @@ final class ChoiceCheck {
         }
         return checkedField.field().option(sent.stringValue()).isPresent()
                 ? checkedField.accepted(sent)
-                : checkedField.rejected("option", null, null, null, notOffered(checkedField.field(), sent.stringValue()));
+                : checkedField.rejected(
+                        "option", null, null, null, notOffered(checkedField.field(), sent.stringValue()));
     }
 
     private static Map<String, Object> notOffered(FormField field, String value) {

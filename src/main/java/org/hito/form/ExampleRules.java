@@ -47,7 +47,11 @@ final class ExampleRules {
     }
 
     private static void passes(
-            FormField field, JsonNode value, FormDataValidator.Mode mode, String name, Consumer<SchemaErrorMessage> refuse) {
+            FormField field,
+            JsonNode value,
+            FormDataValidator.Mode mode,
+            String name,
+            Consumer<SchemaErrorMessage> refuse) {
         ValueCheck.Rejection rejection = ValueCheck.of(field, value, mode).error();
         if (rejection != null) {
             refuse.accept(SchemaErrorMessage.of("own-rules", name, rejection.code()));

@@ -222,7 +222,7 @@ final class FormSchemaValidator {
     }
 
     private void refuse(String field, SchemaErrorMessage reason) {
-        problems.add(
-                new SchemaProblem(file, field, around.isEmpty() ? reason : SchemaErrorMessage.of("inside", reason, around)));
+        problems.add(new SchemaProblem(
+                file, field, around.isEmpty() ? reason : SchemaErrorMessage.of("inside", reason, around)));
     }
 }

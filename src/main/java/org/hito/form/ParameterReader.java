@@ -80,7 +80,8 @@ final class ParameterReader {
     private static void nameActivity(FormField field, ObjectNode data) {
         String nameField = field.properties().getOrDefault("names", "");
         if (!nameField.isEmpty() && data.path(nameField).asString("").isBlank()) {
-            ActivityClasses.of(data.path(field.key()).asString("")).ifPresent(it -> data.put(nameField, it.shortName()));
+            ActivityClasses.of(data.path(field.key()).asString(""))
+                    .ifPresent(it -> data.put(nameField, it.shortName()));
         }
     }
 

@@ -105,7 +105,8 @@ public class AuditExportColumns {
                             }
                             return value == null || NUMBERS.contains(key) && value instanceof Number
                                     ? value
-                                    : AuditNames.withNames(valueFormatter.of(it.event(), keyFor(it, key), value), known);
+                                    : AuditNames.withNames(
+                                            valueFormatter.of(it.event(), keyFor(it, key), value), known);
                         })
                         .toList())
                 .toList();

@@ -190,7 +190,9 @@ class AuditSentences {
             forms.title(String.valueOf(data.get(FORM))).ifPresent(it -> placeholders.put(FORM, it));
         }
         placeholders.put("actor", actingUserName == null ? text("audit.process", "") : actingUserName);
-        return messageFormatter.format(key(entry, data, placeholders), placeholders).strip();
+        return messageFormatter
+                .format(key(entry, data, placeholders), placeholders)
+                .strip();
     }
 
     /** Replaces an id with its name, or with nothing if it no longer has one. */
@@ -204,7 +206,8 @@ class AuditSentences {
     }
 
     /** Picks the message key. If data are hidden from the user, it picks a sentence without them. */
-    private static String key(HistoryEntry entry, Map<String, @Nullable Object> data, Map<String, String> placeholders) {
+    private static String key(
+            HistoryEntry entry, Map<String, @Nullable Object> data, Map<String, String> placeholders) {
         if (data.containsKey(HistoryRedactor.WITHHELD)) {
             return "history.withheld";
         }

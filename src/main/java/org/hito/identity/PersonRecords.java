@@ -19,12 +19,12 @@ import org.hito.audit.Comparison.Row;
 import org.hito.audit.ErasureTerms;
 import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.Baseline;
+import org.hito.audit.record.DisplayedRecords;
 import org.hito.audit.record.EarlierFacts;
 import org.hito.audit.record.PagePath;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
-import org.hito.audit.record.DisplayedRecords;
 import org.hito.platform.AsOfTime;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -358,7 +358,8 @@ class PersonRecords implements RecordDeclaration, EarlierFacts {
     }
 
     private static List<Row> rows(JdbcClient.StatementSpec statement) {
-        return statement.query((row, n) -> {
+        return statement
+                .query((row, n) -> {
                     Map<String, @Nullable Object> held = new HashMap<>();
                     held.put(ROLE, row.getString("held"));
                     return new Row(

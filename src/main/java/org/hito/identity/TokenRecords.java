@@ -6,9 +6,9 @@ import java.util.Set;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Comparison;
 import org.hito.audit.record.AuditedRows;
+import org.hito.audit.record.DisplayedRecords;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
-import org.hito.audit.record.DisplayedRecords;
 import org.hito.platform.AsOfTime;
 import org.springframework.stereotype.Component;
 

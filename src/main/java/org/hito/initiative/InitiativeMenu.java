@@ -111,7 +111,8 @@ public final class InitiativeMenu {
     }
 
     private boolean isVisible(InitiativeNavigationTarget initiativeNavigationTarget) {
-        return visibility.computeIfAbsent(initiativeNavigationTarget, it -> it.condition().test(reader));
+        return visibility.computeIfAbsent(
+                initiativeNavigationTarget, it -> it.condition().test(reader));
     }
 
     private Stream<String> paths(InitiativeNavigationTarget initiativeNavigationTarget) {

@@ -33,7 +33,8 @@ public record SelectableInitiatives(List<Initiative> all) {
 
         @Override
         public SelectableInitiatives find(Target target) {
-            return new SelectableInitiatives(team.mine(target.hasId() ? target.id("problem.initiative-not-found") : null));
+            return new SelectableInitiatives(
+                    team.mine(target.hasId() ? target.id("problem.initiative-not-found") : null));
         }
 
         @Override

@@ -52,7 +52,8 @@ public class Outbox {
         if (somewhere && ready) {
             Instant now = clock.instant();
             UUID actingUser = currentUser.get().person();
-            take(new PendingEvent(new OutboxEvent(UUID.randomUUID(), kind.name(), subject, facts, actingUser, now), once));
+            take(new PendingEvent(
+                    new OutboxEvent(UUID.randomUUID(), kind.name(), subject, facts, actingUser, now), once));
         }
     }
 

@@ -106,7 +106,8 @@ class SmtpMailTransport implements MailTransport {
      * parts.
      */
     private static MimeMultipart content(Mail mail, List<Attachment> attachments) throws MessagingException {
-        MimeMultipart alternatives = new MimeMultipart("alternative", text(mail.plain(), "plain"), text(mail.html(), "html"));
+        MimeMultipart alternatives =
+                new MimeMultipart("alternative", text(mail.plain(), "plain"), text(mail.html(), "html"));
         List<String> files = mail.calendar() == null ? List.of() : CalendarFile.split(mail.calendar());
         MimeMultipart content = alternatives;
         if (files.size() > 1 || !attachments.isEmpty()) {

@@ -44,7 +44,12 @@ public class RowRemoval {
     private final Amendments amendments;
     private final MessageSource messages;
 
-    RowRemoval(JdbcClient jdbc, RecordTypes types, AnnullableRecordLoader records, Amendments amendments, MessageSource messages) {
+    RowRemoval(
+            JdbcClient jdbc,
+            RecordTypes types,
+            AnnullableRecordLoader records,
+            Amendments amendments,
+            MessageSource messages) {
         this.jdbc = jdbc;
         this.types = types;
         this.records = records;

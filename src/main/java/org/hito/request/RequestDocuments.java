@@ -58,7 +58,12 @@ class RequestDocuments implements FrozenDocuments, FrozenDocumentRenderer, Froze
 
     void add(Request request, RequestDocument requestDocument) {
         jdbc.sql("INSERT INTO request_paper (request, number, item, content, at) VALUES (?, ?, ?, ?, ?)")
-                .params(requestDocument.request(), requestDocument.number(), requestDocument.item(), requestDocument.content(), Timestamp.from(requestDocument.at()))
+                .params(
+                        requestDocument.request(),
+                        requestDocument.number(),
+                        requestDocument.item(),
+                        requestDocument.content(),
+                        Timestamp.from(requestDocument.at()))
                 .update();
         auditLog.record(AuditEntry.of(AuditStream.initiative(request.initiative()), RequestRecords.PUT_TO_COUNCIL)
                 .with(RequestRecords.ID, request.id().toString())

@@ -2,10 +2,10 @@ package org.hito.request;
 
 import java.util.List;
 import java.util.UUID;
+import org.hito.council.round.InitiativeRoundUpdater;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundAccess;
 import org.hito.council.round.RoundList;
-import org.hito.council.round.InitiativeRoundUpdater;
 import org.hito.document.DocumentView;
 import org.hito.initiative.document.ReadGrant;
 import org.springframework.stereotype.Component;

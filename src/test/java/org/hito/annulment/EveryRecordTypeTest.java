@@ -136,7 +136,8 @@ class EveryRecordTypeTest {
 
     @Test
     void everyTypeThatCanBeAnnulledHasASampleAndItsTexts(
-            @Autowired AnnullableRecordLoader records, @Autowired MessageSource messages) throws ClassNotFoundException {
+            @Autowired AnnullableRecordLoader records, @Autowired MessageSource messages)
+            throws ClassNotFoundException {
         List<String> types = records.types().stream().map(Annullable::type).toList();
 
         assertThat(allSamples()).extracting(RecordSample::type).containsExactlyInAnyOrderElementsOf(types);

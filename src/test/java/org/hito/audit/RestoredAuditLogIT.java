@@ -14,8 +14,8 @@ import java.util.stream.IntStream;
 import org.hito.platform.backup.BackupFailed;
 import org.hito.platform.backup.BackupFile;
 import org.hito.platform.backup.BackupManifest;
-import org.hito.platform.backup.LoadBackup;
 import org.hito.platform.backup.DatabaseOwnerCredentials;
+import org.hito.platform.backup.LoadBackup;
 import org.hito.platform.backup.TakeBackup;
 import org.hito.testing.TestPostgres;
 import org.junit.jupiter.api.AfterEach;
@@ -204,7 +204,8 @@ class RestoredAuditLogIT {
 
     private static DatabaseOwnerCredentials empty() throws SQLException {
         TestPostgres.Database database = TestPostgres.empty();
-        return new DatabaseOwnerCredentials(database.url(), database.owner(), database.ownerPassword(), database.application());
+        return new DatabaseOwnerCredentials(
+                database.url(), database.owner(), database.ownerPassword(), database.application());
     }
 
     private static tools.jackson.databind.json.JsonMapper json() {

@@ -35,7 +35,8 @@ final class TamperableAuditLog implements AutoCloseable {
     TamperableAuditLog(Path data) {
         TestPostgres.Database database = TestPostgres.fresh();
         this.data = data;
-        owned = new DatabaseOwnerCredentials(database.url(), database.owner(), database.ownerPassword(), database.application());
+        owned = new DatabaseOwnerCredentials(
+                database.url(), database.owner(), database.ownerPassword(), database.application());
         application = pool(database.url(), database.application(), database.applicationPassword());
         ownership = pool(database.url(), database.owner(), database.ownerPassword());
         owner = new JdbcTemplate(ownership);

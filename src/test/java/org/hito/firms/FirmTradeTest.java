@@ -289,7 +289,8 @@ class FirmTradeTest {
     }
 
     private void needsOfPhase(List<FormNeedsSynchroniser.NeedRow> named) {
-        transaction.executeWithoutResult(status -> formNeedsSynchroniser.syncWithForm(stage.initiative(), "bottlenecks", named));
+        transaction.executeWithoutResult(
+                status -> formNeedsSynchroniser.syncWithForm(stage.initiative(), "bottlenecks", named));
     }
 
     private String table(String name) {

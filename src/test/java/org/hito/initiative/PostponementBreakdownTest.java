@@ -20,13 +20,15 @@ class PostponementBreakdownTest {
 
     @Test
     void theExistingDelayEndsTodayAndExcludesTheForecast() {
-        assertThat(PostponementBreakdown.of(PLANNED, PLANNED.plusDays(3), PLANNED.plusWeeks(2), PLANNED.plusWeeks(3), days))
+        assertThat(PostponementBreakdown.of(
+                        PLANNED, PLANNED.plusDays(3), PLANNED.plusWeeks(2), PLANNED.plusWeeks(3), days))
                 .contains(new PostponementBreakdown(3, 7, 5, PLANNED.plusWeeks(2)));
     }
 
     @Test
     void workThatIsOnTimeHasNoExistingDelay() {
-        assertThat(PostponementBreakdown.of(PLANNED, PLANNED.minusWeeks(2), PLANNED.minusWeeks(1), PLANNED.plusWeeks(3), days))
+        assertThat(PostponementBreakdown.of(
+                        PLANNED, PLANNED.minusWeeks(2), PLANNED.minusWeeks(1), PLANNED.plusWeeks(3), days))
                 .contains(new PostponementBreakdown(0, 0, 15, PLANNED));
     }
 

@@ -54,7 +54,8 @@ record Installation(Database database, Path data) {
 
     TakeBackup backup() {
         return new TakeBackup(
-                new DatabaseOwnerCredentials(database.url(), database.owner(), database.ownerPassword(), database.application()),
+                new DatabaseOwnerCredentials(
+                        database.url(), database.owner(), database.ownerPassword(), database.application()),
                 data);
     }
 

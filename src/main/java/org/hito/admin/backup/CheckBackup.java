@@ -31,11 +31,13 @@ final class CheckBackup {
             AtomicReference<RestoredDataProblems> result = new AtomicReference<>();
             TemporaryDatabase.runIn(ConfiguredDatabase.data(settings), (database, folder) -> {
                 file.requireDiskSpaceForTrial(folder);
-                RestoredDataProblems restoredDataProblems = new RestoredDataProblems(new LoadBackup(database).onTrial(file));
+                RestoredDataProblems restoredDataProblems =
+                        new RestoredDataProblems(new LoadBackup(database).onTrial(file));
                 file.unpackCheckpoints(folder);
                 try (HikariDataSource source = RestoreBackup.source(database)) {
                     restoredDataProblems.auditLog(new RestoredAuditLog(folder, source, null).broken());
-                    restoredDataProblems.records(source, folder, settings, it -> contents.sharesEvidence() && leftEmpty(it));
+                    restoredDataProblems.records(
+                            source, folder, settings, it -> contents.sharesEvidence() && leftEmpty(it));
                 }
                 result.set(restoredDataProblems);
             });
@@ -47,7 +49,8 @@ final class CheckBackup {
                                     .formatted(path, contents.rows()))
                     : new Outcome(
                             false,
-                            "%s can be restored, but its data have problems:%s".formatted(path, restoredDataProblems.list()));
+                            "%s can be restored, but its data have problems:%s"
+                                    .formatted(path, restoredDataProblems.list()));
         }
     }
 

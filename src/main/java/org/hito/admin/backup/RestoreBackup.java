@@ -9,8 +9,8 @@ import org.hito.audit.RestoredAuditLog;
 import org.hito.audit.RestoredAuditLog.Lost;
 import org.hito.platform.backup.BackupFile;
 import org.hito.platform.backup.BackupManifest;
-import org.hito.platform.backup.LoadBackup;
 import org.hito.platform.backup.DatabaseOwnerCredentials;
+import org.hito.platform.backup.LoadBackup;
 import org.hito.platform.database.ConfiguredDatabase;
 import org.hito.platform.database.ReplaceDatabase;
 import org.hito.platform.startup.DemoByDefault;
@@ -46,7 +46,8 @@ final class RestoreBackup {
                 if (!DemoByDefault.hasExternalDatabase(settings)) {
                     file.requireDiskSpace(folder);
                 }
-                RestoredDataProblems restoredDataProblems = new RestoredDataProblems(new LoadBackup(database).from(file));
+                RestoredDataProblems restoredDataProblems =
+                        new RestoredDataProblems(new LoadBackup(database).from(file));
                 file.unpackCheckpoints(folder);
                 file.unpackErasures(ConfiguredDatabase.data(settings));
                 result.set(verifyAndRecord(file.contents(), restoredDataProblems, database, folder));
@@ -62,7 +63,10 @@ final class RestoreBackup {
     }
 
     private Outcome verifyAndRecord(
-            BackupManifest contents, RestoredDataProblems restoredDataProblems, DatabaseOwnerCredentials database, Path folder) {
+            BackupManifest contents,
+            RestoredDataProblems restoredDataProblems,
+            DatabaseOwnerCredentials database,
+            Path folder) {
         try (HikariDataSource source = source(database)) {
             RestoredAuditLog auditLog = new RestoredAuditLog(folder, source, ConfiguredDatabase.data(settings));
             restoredDataProblems.auditLog(auditLog.broken());
@@ -76,7 +80,11 @@ final class RestoreBackup {
                     : new Outcome(
                             false,
                             "The backup of %s was restored (%d rows), but its data have problems. Restore another backup, or inform the auditors:%s\n%s"
-                                    .formatted(contents.at(), contents.rows(), restoredDataProblems.list(), describe(lost)));
+                                    .formatted(
+                                            contents.at(),
+                                            contents.rows(),
+                                            restoredDataProblems.list(),
+                                            describe(lost)));
         }
     }
 

@@ -61,8 +61,8 @@ class InvitationListValidator {
         Predicate<ListedPerson> known = it -> it.email().isEmpty()
                 ? names.contains(NameNormaliser.of(it.displayName()))
                 : here.contains(it.email().toLowerCase(Locale.ROOT));
-        VacantSeatMatcher seats =
-                new VacantSeatMatcher(sheet.has(PersonField.SEAT.name()) ? invitations.vacantSeats() : List.of(), texts);
+        VacantSeatMatcher seats = new VacantSeatMatcher(
+                sheet.has(PersonField.SEAT.name()) ? invitations.vacantSeats() : List.of(), texts);
         Map<Integer, String> namedSeats =
                 rows(sheet).collect(Collectors.toMap(it -> it.line().number(), PersonRow::seat));
         List<ListedPerson> fresh = all.stream()

@@ -6,10 +6,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
-import org.hito.annulment.Annulment;
-import org.hito.annulment.Annulments;
 import org.hito.annulment.AnnullableRecord;
 import org.hito.annulment.AnnullableRecordLoader;
+import org.hito.annulment.Annulment;
+import org.hito.annulment.Annulments;
 import org.hito.annulment.DependentRecords;
 import org.hito.audit.History;
 import org.hito.command.Target;
@@ -26,7 +26,8 @@ public class ImportedRecordAnnuller {
     private final History history;
     private final Savepoints savepoints;
 
-    ImportedRecordAnnuller(AnnullableRecordLoader records, Annulments annulments, History history, Savepoints savepoints) {
+    ImportedRecordAnnuller(
+            AnnullableRecordLoader records, Annulments annulments, History history, Savepoints savepoints) {
         this.records = records;
         this.annulments = annulments;
         this.history = history;

@@ -149,8 +149,8 @@ public class RedFlags {
         Map<EntryRef, DescribedEntry> describedEntries = new HashMap<>();
         sentences
                 .describe(new ArrayList<>(history.at(places).values()))
-                .forEach(it ->
-                        describedEntries.put(new EntryRef(it.entry().stream(), it.entry().seq()), it));
+                .forEach(it -> describedEntries.put(
+                        new EntryRef(it.entry().stream(), it.entry().seq()), it));
         return rows.stream()
                 .map(it -> new FlaggedEntry(
                         Objects.requireNonNull(describedEntries.get(it.place())),

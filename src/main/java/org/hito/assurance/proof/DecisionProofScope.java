@@ -76,8 +76,10 @@ class DecisionProofScope {
         permission(item).require();
         List<Round> itemRounds = rounds.ofItem(item.id());
         Set<String> ids = itemRounds.stream().map(it -> it.id().toString()).collect(Collectors.toSet());
-        List<Minutes> relatedMinutes = minutes.ofRounds(itemRounds.stream().map(Round::id).toList());
-        Set<String> minutesIds = relatedMinutes.stream().map(it -> it.id().toString()).collect(Collectors.toSet());
+        List<Minutes> relatedMinutes =
+                minutes.ofRounds(itemRounds.stream().map(Round::id).toList());
+        Set<String> minutesIds =
+                relatedMinutes.stream().map(it -> it.id().toString()).collect(Collectors.toSet());
         Set<String> its = files.of(item, itemRounds);
         Optional<FrozenDossier> submitted = dossiers.ofItem(item.id());
 

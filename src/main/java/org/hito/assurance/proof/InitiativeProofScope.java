@@ -62,14 +62,19 @@ class InitiativeProofScope {
     ProofScope of(UUID id) {
         Initiative initiative = access.atWork(id);
         roundAccess.requireDossierAccess(id);
-        List<Round> initiativeRounds = PageOf.all(after -> rounds.page(new RoundList.Filter(id, null, null), after, PageLimit.MAX))
+        List<Round> initiativeRounds = PageOf.all(
+                        after -> rounds.page(new RoundList.Filter(id, null, null), after, PageLimit.MAX))
                 .sorted(Comparator.comparing(Round::openedAt).thenComparing(Round::id))
                 .toList();
         RoundPermissions reader = standings.of(initiativeRounds);
-        Set<UUID> read =
-                initiativeRounds.stream().filter(reader::readsBallots).map(Round::id).collect(Collectors.toSet());
-        List<Minutes> relatedMinutes = minutes.ofRounds(initiativeRounds.stream().map(Round::id).toList());
-        Set<String> minutesIds = relatedMinutes.stream().map(it -> it.id().toString()).collect(Collectors.toSet());
+        Set<UUID> read = initiativeRounds.stream()
+                .filter(reader::readsBallots)
+                .map(Round::id)
+                .collect(Collectors.toSet());
+        List<Minutes> relatedMinutes =
+                minutes.ofRounds(initiativeRounds.stream().map(Round::id).toList());
+        Set<String> minutesIds =
+                relatedMinutes.stream().map(it -> it.id().toString()).collect(Collectors.toSet());
 
         AuditStream stream = AuditStream.initiative(id);
         SortedMap<AuditStream, Predicate<HistoryEntry>> streams =

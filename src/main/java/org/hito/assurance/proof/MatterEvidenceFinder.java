@@ -36,7 +36,9 @@ class MatterEvidenceFinder {
      * conditions were met. The result also contains other ids that those documents mention.
      */
     Set<String> of(Item item, List<Round> itemRounds) {
-        Stream<String> shown = conditions.ofRounds(itemRounds.stream().map(Round::id).toList()).stream()
+        Stream<String> shown = conditions
+                .ofRounds(itemRounds.stream().map(Round::id).toList())
+                .stream()
                 .map(TrackedCondition::evidence)
                 .filter(Objects::nonNull)
                 .flatMap(it -> it.documents().stream());

@@ -112,7 +112,9 @@ class ProofContentsLoader {
 
         private void read(AuditStream stream, Predicate<HistoryEntry> disclosed) {
             entries.each(
-                    stream, Long.MAX_VALUE, it -> choose(stream, it.entry(), isDisclosed(stream, it.entry(), disclosed)));
+                    stream,
+                    Long.MAX_VALUE,
+                    it -> choose(stream, it.entry(), isDisclosed(stream, it.entry(), disclosed)));
         }
 
         /** An erasure entry is disclosed if the entry whose values it erased is disclosed. */

@@ -98,7 +98,8 @@ class ProofDecisionPages {
                     .filter(it -> !it.open())
                     .toList();
             List<ProofDocument> own = documents.of(
-                    decision, itemRounds.isEmpty() ? Set.of() : files.of(itemRounds.get(0).item(), itemRounds));
+                    decision,
+                    itemRounds.isEmpty() ? Set.of() : files.of(itemRounds.get(0).item(), itemRounds));
             for (Locale language : languages) {
                 zip.add(
                         path(decision, language),

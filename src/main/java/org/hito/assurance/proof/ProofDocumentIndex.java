@@ -60,7 +60,8 @@ class ProofDocumentIndex {
     private final InitiativeHistory initiativeHistory;
     private final DateFormatter dateFormatter;
 
-    ProofDocumentIndex(AuditNames names, History history, InitiativeHistory initiativeHistory, DateFormatter dateFormatter) {
+    ProofDocumentIndex(
+            AuditNames names, History history, InitiativeHistory initiativeHistory, DateFormatter dateFormatter) {
         this.names = names;
         this.history = history;
         this.initiativeHistory = initiativeHistory;

@@ -82,8 +82,8 @@ class ProofDocuments {
         List<ProofDocument> proofDocuments = new ArrayList<>();
         proofScope
                 .dossiers()
-                .forEach(it ->
-                        proofDocuments.addAll(dossier(it, seals.dossiers.get(it.item().toString()))));
+                .forEach(it -> proofDocuments.addAll(
+                        dossier(it, seals.dossiers.get(it.item().toString()))));
         proofScope.minutes().forEach(it -> proofDocuments.addAll(minutes(it, records)));
         proofScope.minutes().stream().filter(ProofMinutes::hasAnnex).forEach(it -> proofDocuments.add(annex(it)));
         List<ProofDocument> files = files(seals);
@@ -99,8 +99,9 @@ class ProofDocuments {
                 proofScope.dossiers().stream().map(it -> it.item().toString()).collect(Collectors.toSet());
         return seals.given.values().stream()
                 .flatMap(List::stream)
-                .filter(it ->
-                        it.address() != null && DOSSIER.matcher(it.address()).matches() && !includedItems.contains(it.item()))
+                .filter(it -> it.address() != null
+                        && DOSSIER.matcher(it.address()).matches()
+                        && !includedItems.contains(it.item()))
                 .map(it -> new ProofDocument(
                         "dossiers/" + it.item() + ".json",
                         SEALED,

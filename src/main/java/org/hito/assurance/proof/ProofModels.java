@@ -104,7 +104,8 @@ class ProofModels {
     private String displayName(String reference) {
         return String.valueOf(messages.getMessage(
                 "portfolio.entry.version",
-                new Object[] {valueFormatter.ofReference(reference), reference.substring(reference.lastIndexOf(':') + 1)},
+                new Object[] {valueFormatter.ofReference(reference), reference.substring(reference.lastIndexOf(':') + 1)
+                },
                 LocaleContextHolder.getLocale()));
     }
 }

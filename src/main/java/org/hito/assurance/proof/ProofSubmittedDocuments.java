@@ -61,10 +61,12 @@ class ProofSubmittedDocuments {
     }
 
     /** @param address the document's URL on the server, or null if no module froze it */
-    private record Found(String path, DocumentHashEntryFinder.SubmittedDocument given, String sha256, @Nullable String address) {}
+    private record Found(
+            String path, DocumentHashEntryFinder.SubmittedDocument given, String sha256, @Nullable String address) {}
 
     /** @param files the proof's evidence files, to which the pages link */
-    List<ProofDocument> of(Map<String, List<DocumentHashEntryFinder.SubmittedDocument>> seals, List<ProofDocument> files) {
+    List<ProofDocument> of(
+            Map<String, List<DocumentHashEntryFinder.SubmittedDocument>> seals, List<ProofDocument> files) {
         Map<String, String> paths = new HashMap<>();
         files.forEach(it -> paths.put(it.of().getOrDefault("document", ""), it.path()));
         List<Found> found = seals.entrySet().stream()

@@ -178,8 +178,8 @@ public class AuditSearch {
         if (criteria.signsAlone()) {
             return after -> new PageOf<>(List.of(), null);
         }
-        List<AuditSearchTextParser.Part> parts =
-                termResolver.parts(criteria.words() == null ? "" : criteria.words().strip());
+        List<AuditSearchTextParser.Part> parts = termResolver.parts(
+                criteria.words() == null ? "" : criteria.words().strip());
         List<Term> found = parts.stream().map(this::word).toList();
         HistorySearch.Criteria sought = sought(criteria, found);
         return after -> {

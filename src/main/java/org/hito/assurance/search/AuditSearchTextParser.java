@@ -128,7 +128,9 @@ final class AuditSearchTextParser {
     }
 
     private static String kept(LocalDate day, Matcher matcher, ZoneId zone) {
-        if (matcher.group(4) == null || Integer.parseInt(matcher.group(4)) > 23 || Integer.parseInt(matcher.group(5)) > 59) {
+        if (matcher.group(4) == null
+                || Integer.parseInt(matcher.group(4)) > 23
+                || Integer.parseInt(matcher.group(5)) > 59) {
             return day.toString();
         }
         LocalTime time = LocalTime.of(Integer.parseInt(matcher.group(4)), Integer.parseInt(matcher.group(5)));

@@ -195,7 +195,8 @@ public class AuditedRows {
         }
 
         private List<Row> read(JdbcClient.StatementSpec statement) {
-            return statement.query((row, n) -> {
+            return statement
+                    .query((row, n) -> {
                         Map<String, @Nullable Object> values = values(row);
                         derive.accept(values);
                         return new Row(stream(values), values, page.of(String.valueOf(values.get(thing))));

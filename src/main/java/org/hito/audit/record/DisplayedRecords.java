@@ -36,7 +36,8 @@ public record DisplayedRecords(
                 once::obtain);
     }
 
-    public DisplayedRecords(Set<AuditStream> histories, Set<String> kinds, Predicate<Difference> shown, boolean compared) {
+    public DisplayedRecords(
+            Set<AuditStream> histories, Set<String> kinds, Predicate<Difference> shown, boolean compared) {
         this(histories, kinds, shown, compared, null);
     }
 

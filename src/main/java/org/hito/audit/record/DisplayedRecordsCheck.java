@@ -36,7 +36,8 @@ public class DisplayedRecordsCheck {
     /** Compares the records that the page shows, in one pass for those that share the same streams. */
     public List<Difference> on(String page) {
         List<DisplayedRecords> all = summaries(page);
-        List<DisplayedRecords> compared = all.stream().filter(DisplayedRecords::compared).toList();
+        List<DisplayedRecords> compared =
+                all.stream().filter(DisplayedRecords::compared).toList();
         Stream<Difference> together = compared.stream()
                 .collect(groupingBy(DisplayedRecords::histories, flatMapping(it -> it.kinds().stream(), toSet())))
                 .entrySet()

@@ -145,7 +145,8 @@ public class PastRecordCheck {
         List<LocalDate> days = new ArrayList<>(found.tailMap(lookedAgain, false).keySet());
         days.addAll(found.headMap(lookedAgain, true).keySet());
         Set<Difference> reported = new HashSet<>();
-        List<LocalDate> first = days.stream().filter(it -> reported.addAll(on(it))).toList();
+        List<LocalDate> first =
+                days.stream().filter(it -> reported.addAll(on(it))).toList();
         Set<LocalDate> all = new LinkedHashSet<>(first);
         all.addAll(days);
         return List.copyOf(all);

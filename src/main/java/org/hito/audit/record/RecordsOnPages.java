@@ -77,7 +77,8 @@ class RecordsOnPages {
 
     private Optional<DisplayedRecords> summary(Combined content, String page) {
         return switch (content.mode) {
-            case INITIATIVE -> content.id(page).map(id -> new DisplayedRecords(AuditStream.initiative(id), content.kinds));
+            case INITIATIVE ->
+                content.id(page).map(id -> new DisplayedRecords(AuditStream.initiative(id), content.kinds));
             case COMPARED -> content.id(page).flatMap(id -> compared(content, id));
             case KNOWN -> content.id(page).map(id -> known(content, id));
             case LIST ->
@@ -98,7 +99,9 @@ class RecordsOnPages {
         Predicate<Difference> isShown = it -> it.path() != null && shown.contains(it.path())
                 || it.ids().containsValue(id.toString())
                 || it.ids().values().stream().anyMatch(shown::contains);
-        return streams.isEmpty() ? Optional.empty() : Optional.of(new DisplayedRecords(streams, content.kinds, isShown, true));
+        return streams.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new DisplayedRecords(streams, content.kinds, isShown, true));
     }
 
     private DisplayedRecords known(Combined content, UUID id) {

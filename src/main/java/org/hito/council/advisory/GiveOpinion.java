@@ -40,7 +40,9 @@ public class GiveOpinion {
                                         askedAdviser != null && !reader.seats().contains(askedAdviser.seat()),
                                         () -> new NotAllowed("problem.opinion-seat-left")))
                 .unless(reader.now().isAfter(request.deadline()), () -> new StateConflict("problem.consultation-over"))
-                .unless(askedAdviser != null && askedAdviser.given() != null, () -> StateConflict.harmless("problem.opinion-given"));
+                .unless(
+                        askedAdviser != null && askedAdviser.given() != null,
+                        () -> StateConflict.harmless("problem.opinion-given"));
     }
 
     /** Records the opinion from a seat's task. The caller completes the task. */

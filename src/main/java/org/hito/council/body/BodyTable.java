@@ -293,7 +293,8 @@ public class BodyTable {
     }
 
     private static List<Tenure> ended(JdbcClient.StatementSpec statement, UUID seat, LocalDate lastDay) {
-        return statement.param("seat", seat)
+        return statement
+                .param("seat", seat)
                 .param("last", lastDay)
                 .query((row, n) ->
                         new Tenure(row.getObject("holder", UUID.class), row.getObject("since", LocalDate.class)))

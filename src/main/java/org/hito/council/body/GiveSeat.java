@@ -88,7 +88,8 @@ public class GiveSeat
 
     @Override
     public List<EditField> fields(SeatContext context, Target posted) {
-        return List.of(seatLoader.personField(context.seat().holder()), EditField.of("since", "council.seat.from", null));
+        return List.of(
+                seatLoader.personField(context.seat().holder()), EditField.of("since", "council.seat.from", null));
     }
 
     @Override

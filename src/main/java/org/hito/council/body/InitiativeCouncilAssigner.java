@@ -72,6 +72,7 @@ class InitiativeCouncilAssigner {
                 .with("body", body.id().toString())
                 .with("name", body.name())
                 .with("bodyKind", body.kind().name());
-        auditLog.record(InitiativeBodyRecords.withBodies(grounds == null ? named : named.with("grounds", grounds), now));
+        auditLog.record(
+                InitiativeBodyRecords.withBodies(grounds == null ? named : named.with("grounds", grounds), now));
     }
 }

@@ -14,12 +14,12 @@ import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Reading;
 import org.hito.audit.Comparison.Rows;
 import org.hito.audit.record.AuditedRows;
+import org.hito.audit.record.DisplayedRecords;
 import org.hito.audit.record.PageContent;
 import org.hito.audit.record.PagePath;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
-import org.hito.audit.record.DisplayedRecords;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 

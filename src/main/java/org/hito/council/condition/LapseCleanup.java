@@ -25,7 +25,9 @@ class LapseCleanup {
     void clear(TrackedCondition condition) {
         for (String notificationKind : List.of(LapseCondition.NEAR, LapseCondition.LAPSED)) {
             inAppNotifications.withdraw(
-                    notificationKind, condition.initiative(), Map.of("text", condition.text(), "title", condition.title()));
+                    notificationKind,
+                    condition.initiative(),
+                    Map.of("text", condition.text(), "title", condition.title()));
         }
         if (condition.lapsed() != null) {
             events.publishEvent(new LapseResolved(condition.id(), condition.item(), condition.text()));

@@ -18,7 +18,10 @@ public class ReassignConditions {
     private final SuccessorFinder successorFinder;
 
     ReassignConditions(
-            ConditionTable table, ConditionProcess token, ConditionAuditWriter auditLog, SuccessorFinder successorFinder) {
+            ConditionTable table,
+            ConditionProcess token,
+            ConditionAuditWriter auditLog,
+            SuccessorFinder successorFinder) {
         this.table = table;
         this.token = token;
         this.auditLog = auditLog;

@@ -538,7 +538,8 @@ class CouncilRecords implements RecordDeclaration {
     }
 
     private static Comparison ballots(Set<String> events, List<String> ballotFields, Match match, Rows rows) {
-        List<String> fields = Stream.concat(ballotFields.stream(), GIVEN.stream()).toList();
+        List<String> fields =
+                Stream.concat(ballotFields.stream(), GIVEN.stream()).toList();
         return new Comparison(BALLOT, events, SEAT_OF_ROUND, fields, match, rows).since(GIVEN.toArray(String[]::new));
     }
 

@@ -23,7 +23,10 @@ class ChairElectionListener {
     private final ChairCandidates candidates;
 
     ChairElectionListener(
-            RoundList rounds, ElectedChairTerms electedChairTerms, CommunityCalendar calendar, ChairCandidates candidates) {
+            RoundList rounds,
+            ElectedChairTerms electedChairTerms,
+            CommunityCalendar calendar,
+            ChairCandidates candidates) {
         this.rounds = rounds;
         this.electedChairTerms = electedChairTerms;
         this.calendar = calendar;

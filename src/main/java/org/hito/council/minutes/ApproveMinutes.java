@@ -75,7 +75,9 @@ public class ApproveMinutes implements ButtonCommand<MinutesContext, None> {
                 .unless(!context.standing().is(SignsAs.CHAIR), () -> new NotAllowed("problem.minutes-only.CHAIR"))
                 .and(context.statusIs(MinutesStatus.DRAFT));
         // The start page checks every draft, so the remaining queries run only for the chair.
-        return ready.isGranted() ? ready.and(session.alone(minutes)).and(draftService.commentsSettled(minutes, false)) : ready;
+        return ready.isGranted()
+                ? ready.and(session.alone(minutes)).and(draftService.commentsSettled(minutes, false))
+                : ready;
     }
 
     @Override

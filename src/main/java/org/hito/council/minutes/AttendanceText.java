@@ -64,7 +64,9 @@ final class AttendanceText {
         if (!terms.isEmpty()) {
             return terms.stream()
                     .map(it -> during(
-                            it.acting() ? formatter.message("acting", formatter.name(it.person())) : formatter.name(it.person()),
+                            it.acting()
+                                    ? formatter.message("acting", formatter.name(it.person()))
+                                    : formatter.name(it.person()),
                             it.from(),
                             it.until()));
         }
@@ -86,7 +88,8 @@ final class AttendanceText {
                         it.person(),
                         during(mode(seat, it), it.from(), it.until()),
                         (first, next) -> first + ". " + next));
-        return stays.entrySet().stream().map(it -> List.of(formatter.name(it.getKey()), seat.institution(), it.getValue()));
+        return stays.entrySet().stream()
+                .map(it -> List.of(formatter.name(it.getKey()), seat.institution(), it.getValue()));
     }
 
     private String mode(SessionSeat seat, AttendancePeriod attendancePeriod) {

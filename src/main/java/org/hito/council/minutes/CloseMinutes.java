@@ -17,7 +17,8 @@ class CloseMinutes {
     private final MinutesPdf minutesPdf;
     private final ApplicationEventPublisher events;
 
-    CloseMinutes(MinutesTable table, MinutesAuditWriter auditLog, MinutesPdf minutesPdf, ApplicationEventPublisher events) {
+    CloseMinutes(
+            MinutesTable table, MinutesAuditWriter auditLog, MinutesPdf minutesPdf, ApplicationEventPublisher events) {
         this.table = table;
         this.auditLog = auditLog;
         this.minutesPdf = minutesPdf;

@@ -52,7 +52,9 @@ public class CommentOnDraft implements InputCommand<MinutesContext, DraftComment
     public Permission precondition(MinutesContext context) {
         Minutes minutes = context.minutes();
         Permission open = context.statusIs(MinutesStatus.DRAFT)
-                .unless(!draftService.acceptsComments(minutes), () -> new StateConflict("problem.minutes-not-in-comments"));
+                .unless(
+                        !draftService.acceptsComments(minutes),
+                        () -> new StateConflict("problem.minutes-not-in-comments"));
         return open.unless(
                 open.isGranted()
                         && !readers.of(minutes).contains(context.standing().person()),

@@ -37,7 +37,8 @@ class ComposeDraft {
     }
 
     /** @param points in their order in the minutes */
-    CanonicalMinutesText.Bilingual compose(CanonicalMinutesText.Bilingual record, List<DraftPoint> points, List<ActionItem> tasks) {
+    CanonicalMinutesText.Bilingual compose(
+            CanonicalMinutesText.Bilingual record, List<DraftPoint> points, List<ActionItem> tasks) {
         Map<UUID, String> names = names(tasks);
         Set<DraftPoint> renamed = points.stream()
                 .filter(it -> !it.beside() && it.isRenamed(title(record, it.number())))
@@ -98,8 +99,8 @@ class ComposeDraft {
                 .findFirst()
                 .orElse(parts.size() - 1);
         List<Part> written = new ArrayList<>(parts.subList(0, from));
-        points.forEach(
-                point -> written.addAll(withEdits(of(record, point.number()), point, renamed.contains(point), draftLabels)));
+        points.forEach(point ->
+                written.addAll(withEdits(of(record, point.number()), point, renamed.contains(point), draftLabels)));
 
         FollowUpSection.withTasks(record, tasks, minutesFormatter).ifPresent(written::add);
         parts.subList(from, parts.size()).stream()
@@ -116,7 +117,8 @@ class ComposeDraft {
         List<Part> recommendations = new ArrayList<>();
         if (!wording.recommendations().isEmpty()) {
             List<String> lines = wording.recommendations().lines().toList();
-            recommendations.add(new Part(3, draftLabels.message("recommendations"), List.of(), lines, null, point.number()));
+            recommendations.add(
+                    new Part(3, draftLabels.message("recommendations"), List.of(), lines, null, point.number()));
         }
 
         List<String> discussed = wording.discussed()

@@ -71,7 +71,8 @@ public class CorrectAttendance
 
     @Override
     public Permission precondition(MinutesContext context) {
-        return draftService.editable(context)
+        return draftService
+                .editable(context)
                 .unless(
                         context.minutes().session() == null,
                         () -> new StateConflict("problem.minutes-without-session"));

@@ -60,7 +60,8 @@ class CorrectFormalities
 
     @Override
     public Permission precondition(MinutesContext context) {
-        return draftService.editable(context)
+        return draftService
+                .editable(context)
                 .unless(context.minutes().session() == null, () -> new StateConflict("problem.minutes-without-agenda"));
     }
 

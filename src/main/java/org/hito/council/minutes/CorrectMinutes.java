@@ -147,7 +147,11 @@ class CorrectMinutes implements InputCommand<MinutesContext, MinutesCorrectionRe
                 2,
                 minutesFormatter.message("correction"),
                 List.of(),
-                correctionText.lines().map(String::strip).filter(it -> !it.isEmpty()).toList(),
+                correctionText
+                        .lines()
+                        .map(String::strip)
+                        .filter(it -> !it.isEmpty())
+                        .toList(),
                 null));
         return new MinutesText(
                 minutesFormatter.message("title.additional", own),

@@ -117,7 +117,8 @@ final class DecisionText {
     private List<String> election(ChoiceCount count) {
         Choice choice = count.choice();
         List<String> sentences = new ArrayList<>();
-        sentences.add(count.chair(formatter.calendar()
+        sentences.add(count.chair(formatter
+                        .calendar()
                         .dayOf(Objects.requireNonNull(round.end().at())))
                 .map(it -> formatter.message("elected.chair", it.name(), formatter.day(it.from())))
                 .orElseGet(() -> reason(
@@ -159,7 +160,8 @@ final class DecisionText {
     }
 
     private String requirements() {
-        String quorum = formatter.count(round.isSecondCall() ? "rule.quorum.second" : "rule.quorum", tally.quorumNeeded());
+        String quorum =
+                formatter.count(round.isSecondCall() ? "rule.quorum.second" : "rule.quorum", tally.quorumNeeded());
         Choice choice = round.item().choice();
         if (round.end().outcome() == null) {
             return MinutesFormatter.sentence(quorum);

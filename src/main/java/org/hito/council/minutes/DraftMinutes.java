@@ -104,7 +104,8 @@ class DraftMinutes {
         Session session = sessions.of(id);
         MinutesSources sources = gather.of(session);
         sources.rounds().values().forEach(it -> AttendanceConsistencyCheck.recount(it, session.seats()));
-        return new CanonicalMinutesText.Bilingual(write(sources, number, SPANISH), write(sources, number, Locale.ENGLISH));
+        return new CanonicalMinutesText.Bilingual(
+                write(sources, number, SPANISH), write(sources, number, Locale.ENGLISH));
     }
 
     /** Lets the officers of a corrected session sign its draft. */

@@ -169,7 +169,8 @@ public class DraftWrittenVoteMinutes
     }
 
     private MinutesText write(MinutesSources sources, int number, Locale language) {
-        return new WrittenVoteMinutesWriter(sources, new MinutesFormatter(texts, language, calendar, sources.names())).write(number);
+        return new WrittenVoteMinutesWriter(sources, new MinutesFormatter(texts, language, calendar, sources.names()))
+                .write(number);
     }
 
     private @Nullable UUID chair(Round round) {

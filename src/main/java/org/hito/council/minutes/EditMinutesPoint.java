@@ -32,8 +32,8 @@ import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.StartDrafts;
 import org.hito.workflow.task.StartFormPage.PageLayout;
-import org.hito.workflow.task.TaskForms.PreparedForm;
 import org.hito.workflow.task.StartFormSubject;
+import org.hito.workflow.task.TaskForms.PreparedForm;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;
@@ -160,8 +160,8 @@ public class EditMinutesPoint
     @Override
     public FormPrefill prefill(MinutesContext context) {
         DraftPoint point = draftService.point(context);
-        ObjectNode data =
-                json.createObjectNode().put("title", draftService.localisedTitle(point, LocaleContextHolder.getLocale()));
+        ObjectNode data = json.createObjectNode()
+                .put("title", draftService.localisedTitle(point, LocaleContextHolder.getLocale()));
         if (point.wording() != null) {
             data.put("discussed", point.wording().discussed());
             if (!point.wording().recommendations().isEmpty()) {

@@ -27,8 +27,8 @@ final class FollowUpSection {
             sources.round(point)
                     .map(it -> sources.conditions().get(it.id()))
                     .orElse(List.of())
-                    .forEach(it -> rows.add(
-                            row(it.text(), "condition", point.number(), formatter.name(it.owner()), it.due(), formatter)));
+                    .forEach(it -> rows.add(row(
+                            it.text(), "condition", point.number(), formatter.name(it.owner()), it.due(), formatter)));
         }
         return section(rows, formatter);
     }

@@ -37,9 +37,11 @@ public record MinutesSignatureBlock(String standing, List<Signed> signatures, Li
             MinutesFormatter formatter) {
         List<Fact> proofs = new ArrayList<>();
         proofs.add(new Fact(formatter.message("proof.digest"), minutes.digest()));
-        proofs.add(new Fact(formatter.message("proof.entry"), entryHash == null ? formatter.message("proof.none") : entryHash));
         proofs.add(new Fact(
-                formatter.message("proof.checkpoint"), checkpoint == null ? formatter.message("proof.later") : checkpoint));
+                formatter.message("proof.entry"), entryHash == null ? formatter.message("proof.none") : entryHash));
+        proofs.add(new Fact(
+                formatter.message("proof.checkpoint"),
+                checkpoint == null ? formatter.message("proof.later") : checkpoint));
         return new MinutesSignatureBlock(
                 standing(minutes, ahead, formatter),
                 List.of(signed(minutes, SignsAs.CHAIR, formatter), signed(minutes, SignsAs.SECRETARY, formatter)),
@@ -74,8 +76,10 @@ public record MinutesSignatureBlock(String standing, List<Signed> signatures, Li
                 .map(it -> new Signed(
                         office(minutes, as, it.person(), formatter),
                         formatter.name(it.person()),
-                        formatter.message("signed", MinutesFormatter.line(it.statement()), formatter.moment(it.at())) + " "
-                                + formatter.texts()
+                        formatter.message("signed", MinutesFormatter.line(it.statement()), formatter.moment(it.at()))
+                                + " "
+                                + formatter
+                                        .texts()
                                         .getMessage(
                                                 "identity.check.passed."
                                                         + it.identity().method(),

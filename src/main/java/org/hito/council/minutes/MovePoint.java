@@ -58,7 +58,8 @@ class MovePoint implements InputCommand<MinutesContext, PointPositionRequest, Dr
         }
         int now = order.indexOf(moved) + 1;
         if (now != moved.place()) {
-            draftService.rebuild(minutes, RewordMinutes.Change.REARRANGED, Map.of("point", moved.number(), "place", now));
+            draftService.rebuild(
+                    minutes, RewordMinutes.Change.REARRANGED, Map.of("point", moved.number(), "place", now));
         }
         return new DraftId(minutes.id());
     }

@@ -51,7 +51,8 @@ final class PointMinutes {
         }
         return List.of(
                 opening(summary()),
-                formatter.part(point.heard() ? "conclusion" : "resolution", decision())
+                formatter
+                        .part(point.heard() ? "conclusion" : "resolution", decision())
                         .of(point.number()));
     }
 
@@ -91,7 +92,8 @@ final class PointMinutes {
             sentences.add(formatter.count("summary.resubmitted", item.submission() - 1));
         }
         if (!item.parties().isEmpty()) {
-            sentences.add(MinutesFormatter.sentence(formatter.message("summary.parties", formatter.list(item.parties()))));
+            sentences.add(
+                    MinutesFormatter.sentence(formatter.message("summary.parties", formatter.list(item.parties()))));
         }
         return String.join(" ", sentences);
     }

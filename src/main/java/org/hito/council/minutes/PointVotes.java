@@ -49,7 +49,10 @@ final class PointVotes {
                         .toList();
         List<Fact> facts = new ArrayList<>(counts);
         MinutesVoterNames minutesVoterNames = new MinutesVoterNames(sources, voted, formatter);
-        for (MinutesVoterNames.Missing why : List.of(MinutesVoterNames.Missing.NOT_CAST, MinutesVoterNames.Missing.ABSENT, MinutesVoterNames.Missing.VACANT)) {
+        for (MinutesVoterNames.Missing why : List.of(
+                MinutesVoterNames.Missing.NOT_CAST,
+                MinutesVoterNames.Missing.ABSENT,
+                MinutesVoterNames.Missing.VACANT)) {
             int seats = (int) voted.roll().stream()
                     .filter(it -> it.mayVote() && !it.voted() && minutesVoterNames.missing(it) == why)
                     .count();
@@ -117,12 +120,14 @@ final class PointVotes {
                     ? label(ballot.vote(), choice)
                     : choice.named(ballot.chosen());
             return sources.phoned(voted, seat)
-                    .map(it -> formatter.message("by-phone", choiceText, formatter.name(it.writtenBy()), formatter.moment(it.at())))
+                    .map(it -> formatter.message(
+                            "by-phone", choiceText, formatter.name(it.writtenBy()), formatter.moment(it.at())))
                     .orElseGet(() -> ballot.way() == Way.SILENCE
                             ? formatter.message("by-silence", choiceText)
                             : hand(seat).isPresent() ? formatter.message("by-hand", choiceText) : choiceText);
         }
-        return formatter.message("vote." + (seat.voted() ? "SECRET" : new MinutesVoterNames(sources, voted, formatter).missing(seat)));
+        return formatter.message(
+                "vote." + (seat.voted() ? "SECRET" : new MinutesVoterNames(sources, voted, formatter).missing(seat)));
     }
 
     private String reasons(RollSeat seat) {

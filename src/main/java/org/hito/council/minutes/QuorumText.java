@@ -79,7 +79,10 @@ final class QuorumText {
         return sources.members().tailMap(began, false).keySet().stream()
                 .filter(it -> membersAt(it) != membersAt(it.minusNanos(1)))
                 .map(it -> formatter.message(
-                        "quorum.changed", formatter.hour(it), formatter.spelled(membersAt(it)), formatter.spelled(neededAt(it))))
+                        "quorum.changed",
+                        formatter.hour(it),
+                        formatter.spelled(membersAt(it)),
+                        formatter.spelled(neededAt(it))))
                 .toList();
     }
 

@@ -30,7 +30,10 @@ class RewordMinutes {
      */
     @Transactional(propagation = Propagation.MANDATORY)
     public void execute(
-            Minutes minutes, CanonicalMinutesText.Bilingual text, Change change, Map<String, @Nullable Object> details) {
+            Minutes minutes,
+            CanonicalMinutesText.Bilingual text,
+            Change change,
+            Map<String, @Nullable Object> details) {
         String digest = canonical.digest(text.es());
         table.reword(minutes.id(), text, digest);
         auditLog.reworded(minutes, change, details, digest, canonical.digest(text.en()));

@@ -64,8 +64,11 @@ final class SessionMinutes {
                 2,
                 type == null ? formatter.message("session") : formatter.constant(type),
                 List.of(
-                        formatter.fact("date", formatter.message("from-to", formatter.day(began), formatter.hour(began), endTime())),
-                        formatter.fact("place", formatter.message("place." + mode(), MinutesFormatter.line(session.place()))),
+                        formatter.fact(
+                                "date",
+                                formatter.message("from-to", formatter.day(began), formatter.hour(began), endTime())),
+                        formatter.fact(
+                                "place", formatter.message("place." + mode(), MinutesFormatter.line(session.place()))),
                         formatter.fact(
                                 "convened",
                                 startedEarly() ? convened + " " + formatter.message("convened.early") : convened),
@@ -100,7 +103,8 @@ final class SessionMinutes {
         List<String> lines = new ArrayList<>();
         lines.add(formatter.message(session.formalities().agendaApproved() ? "agenda.approved" : "agenda.listed"));
         session.agenda()
-                .forEach(it -> lines.add(formatter.message("agenda.entry", number(it.number()), sources.title(it, formatter))));
+                .forEach(it -> lines.add(
+                        formatter.message("agenda.entry", number(it.number()), sources.title(it, formatter))));
         return formatter.section("agenda", lines);
     }
 

@@ -89,8 +89,8 @@ final class VoteStatements {
             return Stream.of(formatter.message("seat.vacated", seat.institution()));
         }
         return Stream.ofNullable(seat.predecessor())
-                .map(it ->
-                        formatter.message("seat.replaced", seat.institution(), formatter.name(it), formatter.name(seat.holder())));
+                .map(it -> formatter.message(
+                        "seat.replaced", seat.institution(), formatter.name(it), formatter.name(seat.holder())));
     }
 
     private Stream<String> conflicts(RollSeat seat) {
@@ -106,7 +106,8 @@ final class VoteStatements {
                 && seat.claims().stream().noneMatch(it -> it.grounds().equals(recusal.grounds()))) {
             sentences.add(formatter.message("grounds", formatter.quote(recusal.grounds())));
         }
-        minutesVoterNames.attendingSubstitute(seat)
+        minutesVoterNames
+                .attendingSubstitute(seat)
                 .ifPresent(it -> sentences.add(formatter.message("recused.substitute", formatter.name(it))));
         if (seat.hasCast()) {
             sentences.add(formatter.message("recusal.withdrawn"));
@@ -134,7 +135,10 @@ final class VoteStatements {
         Stream<String> toConsent = sources.steps().getOrDefault(round.id(), List.of()).stream()
                 .filter(Step::objects)
                 .map(it -> formatter.message(
-                        "objected", formatter.hour(it.at()), formatter.name(it.by()), Objects.toString(it.institution(), "")));
+                        "objected",
+                        formatter.hour(it.at()),
+                        formatter.name(it.by()),
+                        Objects.toString(it.institution(), "")));
         Stream<String> toHands = sources.session().agenda().stream()
                 .filter(it -> round.id().equals(it.round()))
                 .flatMap(it -> it.hands().stream())
@@ -153,8 +157,8 @@ final class VoteStatements {
                 .filter(dissents)
                 .flatMap(it -> Stream.ofNullable(it.grounds()))
                 .distinct()
-                .flatMap(grounds ->
-                        named("reasons", cast(dissents.and(it -> grounds.equals(it.grounds()))), formatter.quote(grounds)));
+                .flatMap(grounds -> named(
+                        "reasons", cast(dissents.and(it -> grounds.equals(it.grounds()))), formatter.quote(grounds)));
     }
 
     private Stream<String> conditionsNotAdopted() {

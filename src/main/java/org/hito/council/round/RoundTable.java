@@ -182,13 +182,15 @@ class RoundTable {
                 .param("person", person)
                 .param("initiatives", initiatives.toArray(UUID[]::new))
                 .query(row -> {
-                    mattersByInitiative.computeIfAbsent(row.getObject("initiative", UUID.class), it -> new ArrayList<>())
+                    mattersByInitiative
+                            .computeIfAbsent(row.getObject("initiative", UUID.class), it -> new ArrayList<>())
                             .add(new RestrictedDocuments.SubmittedMatter(
                                     row.getTimestamp("at").toInstant(), row.getBoolean("recused"), Set.of((UUID[])
                                             row.getArray("rounds").getArray())));
                 });
         Map<UUID, RestrictedDocuments> closed = new HashMap<>();
-        mattersByInitiative.forEach((initiative, items) -> closed.put(initiative, new RestrictedDocuments(List.copyOf(items))));
+        mattersByInitiative.forEach(
+                (initiative, items) -> closed.put(initiative, new RestrictedDocuments(List.copyOf(items))));
         return closed;
     }
 

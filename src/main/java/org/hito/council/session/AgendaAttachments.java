@@ -59,7 +59,8 @@ public class AgendaAttachments {
     }
 
     AgendaDocument of(Session session, UUID id) {
-        return documentTable.find(id)
+        return documentTable
+                .find(id)
                 .filter(document ->
                         session.agenda().stream().anyMatch(it -> it.item().equals(document.item())))
                 .orElseThrow(() -> new NotFound("problem.document-not-found"));

@@ -58,7 +58,8 @@ class AgendaBuilder {
 
     /** The final agenda item, "any other business". */
     NewMatter anyOther() {
-        return new NewMatter(sessionTexts.anyOther(), sessionTexts.textOfAnyOther(), true, true, false, true, null, null);
+        return new NewMatter(
+                sessionTexts.anyOther(), sessionTexts.textOfAnyOther(), true, true, false, true, null, null);
     }
 
     /** Returns those of the matters that ask to approve minutes. */

@@ -175,7 +175,9 @@ public class MoveSession implements InputCommand<SessionContext, MoveSessionRequ
         writer.moved(
                 before.id(),
                 planned,
-                noticePeriod.isLate(body.rule(), planned) ? sessionTexts.lateNotice(notice, String.valueOf(urgency)) : notice);
+                noticePeriod.isLate(body.rule(), planned)
+                        ? sessionTexts.lateNotice(notice, String.valueOf(urgency))
+                        : notice);
         token.moved(before.id(), planned);
     }
 }

@@ -16,7 +16,8 @@ class ObsoleteAgendaItemRemover {
     private final LeaveOutPoint leaveOut;
     private final AgendaProposals agendaProposals;
 
-    ObsoleteAgendaItemRemover(JdbcClient jdbc, SessionTable sessions, LeaveOutPoint leaveOut, AgendaProposals agendaProposals) {
+    ObsoleteAgendaItemRemover(
+            JdbcClient jdbc, SessionTable sessions, LeaveOutPoint leaveOut, AgendaProposals agendaProposals) {
         this.jdbc = jdbc;
         this.sessions = sessions;
         this.leaveOut = leaveOut;

@@ -107,7 +107,8 @@ public class ProposeForAgenda
     public Permission permission(Candidate candidate) {
         Item item = candidate.item();
         AgendaCandidates agendaCandidates = candidate.standing();
-        boolean waits = agendaCandidates.waiting().stream().anyMatch(it -> it.id().equals(item.id()));
+        boolean waits =
+                agendaCandidates.waiting().stream().anyMatch(it -> it.id().equals(item.id()));
         return Permission.granted()
                 .unless(!waits, () -> new StateConflict("problem.item-not-waiting"))
                 .unless(

@@ -103,7 +103,9 @@ class CorrectStep {
         FormEntry before = found(initiative, form).entry();
         AnswersCorrected correction =
                 new AnswersCorrected(before, forms.correctionForm(before).schema(), sent, "");
-        return correctionWarnings.stream().flatMap(it -> it.of(correction).stream()).toList();
+        return correctionWarnings.stream()
+                .flatMap(it -> it.of(correction).stream())
+                .toList();
     }
 
     private Dossiers.Found found(Initiative initiative, String form) {

@@ -22,7 +22,8 @@ class InitiativeCorrections implements Correctable<Initiative> {
     private final CorrectRegistration registration;
     private final InitiativeExcluder initiativeExcluder;
 
-    InitiativeCorrections(InitiativeAccess access, CorrectRegistration registration, InitiativeExcluder initiativeExcluder) {
+    InitiativeCorrections(
+            InitiativeAccess access, CorrectRegistration registration, InitiativeExcluder initiativeExcluder) {
         this.access = access;
         this.registration = registration;
         this.initiativeExcluder = initiativeExcluder;

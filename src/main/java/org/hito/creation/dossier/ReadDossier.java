@@ -182,7 +182,8 @@ public class ReadDossier {
                     PhaseCheck.Kind.valueOf(check.path("kind").asString("")),
                     check.path("met").asBoolean(false),
                     check.path("reasons").size() == 1
-                            && NotAssessedReason.is(check.path("reasons").path(0).asString("")),
+                            && NotAssessedReason.is(
+                                    check.path("reasons").path(0).asString("")),
                     check.path("reasons")
                             .valueStream()
                             .map(it -> messages.getMessage(it.asString(""), null, it.asString(""), locale()))

@@ -204,13 +204,15 @@ public class CorrectInitiativeImport
         SortedMap<Phase, LocalDate> ahead = new TreeMap<>();
         Stream.of(Phase.values())
                 .filter(it -> answers.day("decided" + it.milestone()).isEmpty())
-                .forEach(it -> enteredDay.apply(it)
+                .forEach(it -> enteredDay
+                        .apply(it)
                         .or(() -> Optional.of(initiative.milestone(it))
                                 .filter(milestone -> !milestone.broughtIn())
                                 .map(milestone -> milestone.planned()))
                         .ifPresent(day -> ahead.put(it, day)));
         MilestonePlan plan = MilestonePlan.first(ahead);
-        ahead.forEach((phase, day) -> enteredDay.apply(phase)
+        ahead.forEach((phase, day) -> enteredDay
+                .apply(phase)
                 .ifPresent(it -> errors.addAll(dates.outOfOrder(planned(phase), plan, phase, day, false))));
         return errors;
     }

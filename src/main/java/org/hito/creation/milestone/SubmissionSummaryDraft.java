@@ -26,7 +26,11 @@ public class SubmissionSummaryDraft {
     private final JsonMapper json;
 
     SubmissionSummaryDraft(
-            Initiatives initiatives, Dossiers dossiers, ReturnedMilestoneLoader phases, MessageSource messages, JsonMapper json) {
+            Initiatives initiatives,
+            Dossiers dossiers,
+            ReturnedMilestoneLoader phases,
+            MessageSource messages,
+            JsonMapper json) {
         this.initiatives = initiatives;
         this.dossiers = dossiers;
         this.phases = phases;

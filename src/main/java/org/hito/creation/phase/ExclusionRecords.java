@@ -49,6 +49,11 @@ class ExclusionRecords implements RecordDeclaration {
                         Comparison.Match.LAST,
                         rows.of(PAGE, "initiative", "SELECT id AS initiative, exclusion FROM initiative")),
                 Annulments.comparison(
-                        rows, InitiativeExcluder.TYPE, ANNULLED, PAGE, INITIATIVE, "SELECT id, id AS page FROM initiative"));
+                        rows,
+                        InitiativeExcluder.TYPE,
+                        ANNULLED,
+                        PAGE,
+                        INITIATIVE,
+                        "SELECT id, id AS page FROM initiative"));
     }
 }

@@ -33,7 +33,12 @@ public class HoldInitiative implements InputCommand<Initiative, ReasonAndDateReq
     private final Clock clock;
     private final InitiativeAccess access;
 
-    HoldInitiative(LifecycleTransition turn, InitiativeHolds initiativeHolds, AuditLog auditLog, Clock clock, InitiativeAccess access) {
+    HoldInitiative(
+            LifecycleTransition turn,
+            InitiativeHolds initiativeHolds,
+            AuditLog auditLog,
+            Clock clock,
+            InitiativeAccess access) {
         this.turn = turn;
         this.initiativeHolds = initiativeHolds;
         this.auditLog = auditLog;

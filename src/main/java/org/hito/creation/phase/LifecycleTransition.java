@@ -20,7 +20,10 @@ public class LifecycleTransition {
     private final ApplicationEventPublisher events;
 
     LifecycleTransition(
-            InitiativeRoundUpdater rounds, Initiatives initiatives, Processes processes, ApplicationEventPublisher events) {
+            InitiativeRoundUpdater rounds,
+            Initiatives initiatives,
+            Processes processes,
+            ApplicationEventPublisher events) {
         this.rounds = rounds;
         this.initiatives = initiatives;
         this.processes = processes;

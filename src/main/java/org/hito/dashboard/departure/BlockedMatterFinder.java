@@ -48,7 +48,8 @@ class BlockedMatterFinder {
     }
 
     /** @param leaving tests whether a name is that of the departing institution */
-    List<BlockedMatter> of(InitiativeDependencies initiativeDependencies, List<BodyAfterDeparture> left, Predicate<String> leaving) {
+    List<BlockedMatter> of(
+            InitiativeDependencies initiativeDependencies, List<BodyAfterDeparture> left, Predicate<String> leaving) {
         Initiative initiative = initiativeDependencies.initiative();
         @Nullable
         BodyAfterDeparture council = left.stream()
@@ -60,7 +61,10 @@ class BlockedMatterFinder {
             String name = council.body().name();
             Phase phase = initiative.phase();
             boolean passes = phase != null
-                    && passes(initiativeDependencies, leaving, it -> it.kind() == ItemKind.MILESTONE && it.phase() == phase);
+                    && passes(
+                            initiativeDependencies,
+                            leaving,
+                            it -> it.kind() == ItemKind.MILESTONE && it.phase() == phase);
             Phase next = phase == null || !passes ? phase : phase.next().orElse(null);
             if (next != null) {
                 stopped.add(new BlockedMatter(Matter.MILESTONE, next, null, null, null, name));
@@ -75,8 +79,10 @@ class BlockedMatterFinder {
                 .collect(Collectors.toSet());
         for (Project project : initiativeDependencies.projects()) {
             if (council != null && goesBeforeCouncil(project)) {
-                if (council.excludingVoters(excludedVoters(initiativeDependencies, project)).losesAbilityToApprove()
-                        && !passes(initiativeDependencies, leaving, it -> project.id().equals(it.project()))) {
+                if (council.excludingVoters(excludedVoters(initiativeDependencies, project))
+                                .losesAbilityToApprove()
+                        && !passes(initiativeDependencies, leaving, it -> project.id()
+                                .equals(it.project()))) {
                     stopped.add(gate(project, Gate.G2, council.body().name()));
                 }
             } else if (gone.containsAll(
@@ -88,10 +94,12 @@ class BlockedMatterFinder {
     }
 
     /** Whether the matter is in an open vote that could approve it without the institution. */
-    private boolean passes(InitiativeDependencies initiativeDependencies, Predicate<String> leaving, Predicate<Item> about) {
+    private boolean passes(
+            InitiativeDependencies initiativeDependencies, Predicate<String> leaving, Predicate<Item> about) {
         return initiativeDependencies.votes().stream()
                 .filter(it -> about.test(it.item()))
-                .anyMatch(it -> RemainingVotes.approvable(it, seat -> seat.awaited() && !leaving.test(seat.institution())));
+                .anyMatch(it ->
+                        RemainingVotes.approvable(it, seat -> seat.awaited() && !leaving.test(seat.institution())));
     }
 
     /** Whether the council decides on the project at G2, now or later. Others decide the earlier gates. */

@@ -74,7 +74,9 @@ class InitiativeDependencyLoader {
                 initiative,
                 new InstitutionNameMatcher(firms.known(id), formerNames.currentNames(id)),
                 seats(initiative),
-                currentContributions.stream().filter(it -> it.outstanding().signum() > 0).toList(),
+                currentContributions.stream()
+                        .filter(it -> it.outstanding().signum() > 0)
+                        .toList(),
                 projects.all(running.stream().filter(seen::contains).toList()),
                 votes(id),
                 participantRegister.of(id),

@@ -87,7 +87,8 @@ public class SimulateDeparture {
     private static Map<String, String> institutions(InitiativeDependencies initiativeDependencies) {
         InstitutionNameMatcher institutionNameMatcher = initiativeDependencies.spellings();
         Map<String, String> registered = new HashMap<>();
-        initiativeDependencies.actors()
+        initiativeDependencies
+                .actors()
                 .forEach(it -> registered.putIfAbsent(
                         institutionNameMatcher.key(it.actor().name()),
                         it.actor().name()));
@@ -134,8 +135,12 @@ public class SimulateDeparture {
                         .toList(),
                 sums(initiativeDependencies.expected(), lost),
                 money(initiativeDependencies, lost),
-                matters.of(initiativeDependencies, left, it -> institutionNameMatcher.key(it).equals(key)),
-                votes.of(initiativeDependencies.votes(), it -> institutionNameMatcher.key(it).equals(key)),
+                matters.of(initiativeDependencies, left, it -> institutionNameMatcher
+                        .key(it)
+                        .equals(key)),
+                votes.of(
+                        initiativeDependencies.votes(),
+                        it -> institutionNameMatcher.key(it).equals(key)),
                 initiativeDependencies.projectsAtWork().stream()
                         .flatMap(project -> project.partners().stream()
                                 .filter(it ->
@@ -199,7 +204,8 @@ public class SimulateDeparture {
     }
 
     private static List<LostMoney> money(InitiativeDependencies initiativeDependencies, List<Contribution> lost) {
-        Map<UUID, String> names = initiativeDependencies.projects().stream().collect(Collectors.toMap(Project::id, Project::name));
+        Map<UUID, String> names =
+                initiativeDependencies.projects().stream().collect(Collectors.toMap(Project::id, Project::name));
         return lost.stream()
                 .map(it -> new LostMoney(
                         it.id(),

@@ -137,7 +137,10 @@ public class Escalations {
             if (!holders.isEmpty() && !calendar.dayOf(notifiedAt).isAfter(calendar.today())) {
                 notifiedAt = deadline(notifiedAt);
                 charges.add(new Escalation(
-                        left, rung, holders, rung == EscalationLevel.ADMINISTRATOR ? null : calendar.dayOf(notifiedAt)));
+                        left,
+                        rung,
+                        holders,
+                        rung == EscalationLevel.ADMINISTRATOR ? null : calendar.dayOf(notifiedAt)));
             }
         }
         return charges;

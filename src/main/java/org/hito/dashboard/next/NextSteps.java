@@ -137,7 +137,10 @@ public class NextSteps {
     }
 
     private List<NextStep> of(
-            UUID initiative, List<Round> rounds, Predicate<TaskRow> taskFilter, Function<TaskCaption, String> captionFormatter) {
+            UUID initiative,
+            List<Round> rounds,
+            Predicate<TaskRow> taskFilter,
+            Function<TaskCaption, String> captionFormatter) {
         Map<String, List<TaskRow>> grouped = new LinkedHashMap<>();
         for (TaskRow row : tasks.openIn(initiative)) {
             if (taskFilter.test(row)) {

@@ -31,7 +31,8 @@ public class AchievementLoader {
     private final BusinessBaseCoverage coverage;
     private final ReportComments comments;
 
-    AchievementLoader(InitiativeList list, Achievements achievements, BusinessBaseCoverage coverage, ReportComments comments) {
+    AchievementLoader(
+            InitiativeList list, Achievements achievements, BusinessBaseCoverage coverage, ReportComments comments) {
         this.list = list;
         this.achievements = achievements;
         this.coverage = coverage;

@@ -124,7 +124,11 @@ public class ReportWorkbook {
                         .forEach(it -> rows.add(prepend(name, prepend(IndicatorChartBuilder.title(indicator), it))));
             }
         }
-        sheet(workbook, "results.values", prepend("initiative", prepend("indicator", IndicatorChartBuilder.COLUMNS)), rows);
+        sheet(
+                workbook,
+                "results.values",
+                prepend("initiative", prepend("indicator", IndicatorChartBuilder.COLUMNS)),
+                rows);
     }
 
     /** The last column says which year the figures are for. */
@@ -153,7 +157,8 @@ public class ReportWorkbook {
         List<List<Object>> rows = new ArrayList<>();
         for (ReportChapter reportChapter : chapters) {
             content.of(section, reportChapter)
-                    .forEach(it -> rows.add(prepend(reportChapter.line().initiative().name(), it)));
+                    .forEach(it ->
+                            rows.add(prepend(reportChapter.line().initiative().name(), it)));
         }
         if (section == ReportSection.INITIATIVES) {
             chapters.stream()

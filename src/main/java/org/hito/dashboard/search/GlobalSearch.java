@@ -98,7 +98,9 @@ public class GlobalSearch {
         if (!searchTypoCorrector.isCorrectable()) {
             return Optional.empty();
         }
-        return searchTypoCorrector.correct(Stream.of(records.similarTexts(searchTypoCorrector, only, SAMPLES), tasks.names(), pages.labels())
+        return searchTypoCorrector
+                .correct(Stream.of(
+                                records.similarTexts(searchTypoCorrector, only, SAMPLES), tasks.names(), pages.labels())
                         .flatMap(Function.identity()))
                 .or(() -> searchTypoCorrector.correct(searchTypoCorrector.halves().stream()
                         .flatMap(half -> hits(nameSearch.find(half, SAMPLES)))

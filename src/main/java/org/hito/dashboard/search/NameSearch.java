@@ -50,8 +50,8 @@ public class NameSearch {
         if (SearchPatterns.patterns(text).length == 0) {
             return Found.NOTHING;
         }
-        List<ParticipantSearch.Found> found =
-                inAnyForm(participantSearch::find, ParticipantSearch.Found::name, ParticipantSearch.Found::id, text, limit);
+        List<ParticipantSearch.Found> found = inAnyForm(
+                participantSearch::find, ParticipantSearch.Found::name, ParticipantSearch.Found::id, text, limit);
         Map<UUID, Initiative> of =
                 initiatives
                         .all(found.stream()

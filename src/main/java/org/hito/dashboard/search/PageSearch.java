@@ -12,11 +12,11 @@ import java.util.stream.Stream;
 import org.hito.council.round.RestrictedDocuments;
 import org.hito.council.round.RoundAccess;
 import org.hito.dashboard.help.Guide;
-import org.hito.initiative.InitiativeNavigationTarget;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.InitiativeList;
+import org.hito.initiative.InitiativeNavigationTarget;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.SectionPage;
 import org.hito.platform.web.MainMenu;
@@ -141,7 +141,9 @@ class PageSearch {
     /** A page is also found by its section. */
     private String name(InitiativeNavigationTarget initiativeNavigationTarget) {
         return text(initiativeNavigationTarget.label())
-                + (initiativeNavigationTarget instanceof SectionPage page ? " " + text("InitiativeSection." + page.section()) : "");
+                + (initiativeNavigationTarget instanceof SectionPage page
+                        ? " " + text("InitiativeSection." + page.section())
+                        : "");
     }
 
     private SearchHit hit(String label, String url, @Nullable UUID initiative, String place) {

@@ -91,7 +91,8 @@ class RecordSearch {
                         chosen,
                         searchTypoCorrector.terms(),
                         limit,
-                        (field, scope) -> select(field, field.text(), resembles(field, searchTypoCorrector, scope), scope))
+                        (field, scope) ->
+                                select(field, field.text(), resembles(field, searchTypoCorrector, scope), scope))
                 .stream()
                 .map(SearchHit::title);
     }
@@ -139,7 +140,8 @@ class RecordSearch {
         terms.indexPatterns().forEach(it -> conditions.add(like + scope.parameter(it)));
         // Normalising a text is the main cost, so skip this check if the conditions above cover every word.
         String stemsParameter = scope.parameter(SearchPatterns.all(terms.stems()));
-        conditions.add("(cardinality(%1$s) = %2$d OR %3$sALL (%1$s))".formatted(stemsParameter, conditions.size(), like));
+        conditions.add(
+                "(cardinality(%1$s) = %2$d OR %3$sALL (%1$s))".formatted(stemsParameter, conditions.size(), like));
         List<String> forms = terms.words().stream()
                 .filter(SearchWord::hasOtherForms)
                 .map(SearchWord::regex)

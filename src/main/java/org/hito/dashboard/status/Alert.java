@@ -11,10 +11,12 @@ import java.util.stream.Stream;
  * @param extent calendar days overdue, or the unfunded percentage; 0 if the signal has no size
  * @param arguments for the signal's text; dates and amounts are formatted for the reader
  */
-record Alert(Signal signal, long extent, AlertVisibility rule, String url, List<Object> arguments) implements StatusLine {
+record Alert(Signal signal, long extent, AlertVisibility rule, String url, List<Object> arguments)
+        implements StatusLine {
 
     /** An alert about a date that has passed. The date is the first argument of its text. */
-    static Alert overdue(Signal signal, LocalDate due, LocalDate today, AlertVisibility rule, String url, Object... more) {
+    static Alert overdue(
+            Signal signal, LocalDate due, LocalDate today, AlertVisibility rule, String url, Object... more) {
         List<Object> arguments = Stream.concat(Stream.of(due), Stream.of(more)).toList();
         return new Alert(signal, ChronoUnit.DAYS.between(due, today), rule, url, arguments);
     }

@@ -7,8 +7,8 @@ import java.util.Optional;
 import org.hito.council.round.StalledVotes.StalledVote;
 import org.hito.dashboard.status.StatusFacts.Vote;
 import org.hito.finance.contribution.Contribution;
-import org.hito.finance.totals.FundingCoverage;
 import org.hito.finance.totals.CurrencyTotals;
+import org.hito.finance.totals.FundingCoverage;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Phase;
@@ -135,8 +135,8 @@ final class AlertFinder {
 
     static Optional<Alert> ofAction(YearAction action, String url, LocalDate today) {
         if (action.late(today)) {
-            return Optional.of(
-                    Alert.overdue(Signal.ACTION_OVERDUE, action.end(), today, AlertVisibility.YEAR, url, action.name()));
+            return Optional.of(Alert.overdue(
+                    Signal.ACTION_OVERDUE, action.end(), today, AlertVisibility.YEAR, url, action.name()));
         }
         return action.ahead() && action.start().isBefore(today)
                 ? Optional.of(Alert.overdue(
@@ -191,15 +191,19 @@ final class AlertFinder {
             // A hold is a decision and a lapsed condition is a failure, so the table can rate them differently.
             int extent = project.stopped() ? 1 : 0;
             found.add(new Alert(
-                    Signal.FUNDS_FROZEN, extent, AlertVisibility.ofProject(project.id()), url, List.of(project.name())));
+                    Signal.FUNDS_FROZEN,
+                    extent,
+                    AlertVisibility.ofProject(project.id()),
+                    url,
+                    List.of(project.name())));
         }
         if (project.held()) {
             return found;
         }
         LocalDate deliverable = project.deliverableDue();
         if (deliverable != null && deliverable.isBefore(today)) {
-            found.add(
-                    Alert.overdue(Signal.DELIVERABLE_OVERDUE, deliverable, today, AlertVisibility.TEAM, url, project.name()));
+            found.add(Alert.overdue(
+                    Signal.DELIVERABLE_OVERDUE, deliverable, today, AlertVisibility.TEAM, url, project.name()));
         }
         for (OverdueTask task : tasks) {
             // during execution, tasks take their due date from the deliverable that was reported above
@@ -214,7 +218,8 @@ final class AlertFinder {
         alerts.add(new Alert(signal, extent, rule, url, List.of(arguments)));
     }
 
-    private void addIfPast(Signal signal, @Nullable LocalDate due, AlertVisibility rule, String url, Object... arguments) {
+    private void addIfPast(
+            Signal signal, @Nullable LocalDate due, AlertVisibility rule, String url, Object... arguments) {
         if (due != null && due.isBefore(today)) {
             alerts.add(Alert.overdue(signal, due, today, rule, url, arguments));
         }

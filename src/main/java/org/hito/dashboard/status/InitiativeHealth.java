@@ -87,17 +87,19 @@ public class InitiativeHealth {
         List<StatusFacts> facts = loader.load(visible);
         Map<UUID, List<Alert>> alerts =
                 facts.stream().collect(toMap(it -> it.initiative().id(), it -> AlertFinder.find(it, today)));
-        Map<UUID, List<StatusLine>> lines =
-                facts.stream().collect(toMap(it -> it.initiative().id(), it -> new ArrayList<>(RescheduledItem.find(it))));
+        Map<UUID, List<StatusLine>> lines = facts.stream()
+                .collect(toMap(it -> it.initiative().id(), it -> new ArrayList<>(RescheduledItem.find(it))));
         lines.forEach((id, all) -> all.addAll(alerts.getOrDefault(id, List.of())));
         Set<StatusLine> readable = alertAccess.readable(lines, sights);
         AlertSeverityRater alertSeverityRater = new AlertSeverityRater(decisions);
         return facts.stream()
-                .map(it -> health(it, alerts.getOrDefault(it.initiative().id(), List.of()), readable, alertSeverityRater))
+                .map(it ->
+                        health(it, alerts.getOrDefault(it.initiative().id(), List.of()), readable, alertSeverityRater))
                 .collect(toMap(Health::initiative, Function.identity()));
     }
 
-    private Health health(StatusFacts facts, List<Alert> alerts, Set<StatusLine> readable, AlertSeverityRater alertSeverityRater) {
+    private Health health(
+            StatusFacts facts, List<Alert> alerts, Set<StatusLine> readable, AlertSeverityRater alertSeverityRater) {
         List<Rating> ratings = new ArrayList<>();
         for (Dimension dimension : Dimension.values()) {
             Level worst = facts.applies(dimension) ? Level.ON_TRACK : Level.NOT_APPLICABLE;

@@ -15,7 +15,8 @@ import org.springframework.context.MessageSourceResolvable;
  * @param name an argument for {@link StatusTexts}
  * @param moves oldest first
  */
-record RescheduledItem(Kind kind, Object name, LocalDate due, boolean done, List<DateMove> moves, AlertVisibility rule, String url)
+record RescheduledItem(
+        Kind kind, Object name, LocalDate due, boolean done, List<DateMove> moves, AlertVisibility rule, String url)
         implements StatusLine {
 
     enum Kind {
@@ -57,7 +58,8 @@ record RescheduledItem(Kind kind, Object name, LocalDate due, boolean done, List
     }
 
     static RescheduledItem of(YearAction action, List<DateMove> moves, String url) {
-        return new RescheduledItem(Kind.ACTION, action.name(), action.end(), action.done(), moves, AlertVisibility.YEAR, url);
+        return new RescheduledItem(
+                Kind.ACTION, action.name(), action.end(), action.done(), moves, AlertVisibility.YEAR, url);
     }
 
     private static Stream<RescheduledItem> pledges(StatusFacts facts) {

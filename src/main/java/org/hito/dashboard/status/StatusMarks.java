@@ -124,7 +124,8 @@ public class StatusMarks {
                     .filter(it -> alertSeverityRater.rate(it).needsAttention())
                     .max(Comparator.comparing(alertSeverityRater::rate))
                     .map(it -> new Mark(
-                            alertSeverityRater.rate(it), reason(it, sights.obtain().get(project.initiative()))))
+                            alertSeverityRater.rate(it),
+                            reason(it, sights.obtain().get(project.initiative()))))
                     .ifPresent(it -> marks.put(project.id(), it));
         }
         return marks;

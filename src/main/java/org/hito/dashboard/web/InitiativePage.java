@@ -82,7 +82,8 @@ class InitiativePage {
     }
 
     private List<OverviewFollowUps.Line> overviewLines(Initiative initiative) {
-        return followUps.orderedStream()
+        return followUps
+                .orderedStream()
                 .flatMap(it -> it.beside(initiative).stream())
                 .toList();
     }

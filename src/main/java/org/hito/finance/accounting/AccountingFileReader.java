@@ -148,7 +148,8 @@ final class AccountingFileReader {
                         text(line, AccountingField.PURPOSE),
                         has(AccountingField.PROJECT) ? text(line, AccountingField.PROJECT) : null,
                         amount.currencies()),
-                fundingSourceMatcher.pledge(sheet.answers().get(AccountingSchema.CONTRIBUTION))
+                fundingSourceMatcher
+                        .pledge(sheet.answers().get(AccountingSchema.CONTRIBUTION))
                         .orElse(null));
         Function<AccountingField, String> ofExpense = it -> expense ? text(line, it) : "";
         EntryValues values = new EntryValues(
@@ -187,7 +188,8 @@ final class AccountingFileReader {
                 .flatMap(it -> Stream.ofNullable(amount(line, it)))
                 .toList();
         if (amounts.size() != 1) {
-            throw new AccountingRowException(amounts.isEmpty() ? "accounting.problem.no-amount" : "accounting.problem.two-amounts");
+            throw new AccountingRowException(
+                    amounts.isEmpty() ? "accounting.problem.no-amount" : "accounting.problem.two-amounts");
         }
         return amounts.get(0);
     }
@@ -238,7 +240,8 @@ final class AccountingFileReader {
     private Movement.Kind answered(String question) {
         Movement.Kind kind = sheet.answers().get(question, Movement.Kind.class);
         if (kind == null) {
-            throw new AccountingRowException("accounting.problem.open-question", Message.of("accounting.question." + question));
+            throw new AccountingRowException(
+                    "accounting.problem.open-question", Message.of("accounting.question." + question));
         }
         return kind;
     }

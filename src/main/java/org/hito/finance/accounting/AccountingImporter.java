@@ -122,7 +122,8 @@ public class AccountingImporter implements Importer {
         Map<UUID, String> references = projects.owner().references(initiative);
         Map<UUID, FundingSourceMatcher.Project> known = new HashMap<>();
         projects.of(initiative)
-                .forEach((id, name) -> known.put(id, new FundingSourceMatcher.Project(id, name, references.getOrDefault(id, name))));
+                .forEach((id, name) ->
+                        known.put(id, new FundingSourceMatcher.Project(id, name, references.getOrDefault(id, name))));
         List<Contribution> pledges = contributions.of(initiative);
         Map<UUID, @Nullable TaxId> taxIds = new HashMap<>();
         organisations

@@ -90,9 +90,11 @@ final class AccountingSchema implements ImportSchema {
         if (hasDebits(sheet)) {
             questions.add(question(sheet, DEBIT, "RECEIVED", "SPENT"));
         }
-        if (!sheet.has(AccountingField.CONTRIBUTOR.name()) && !fundingSourceMatcher.pledges().isEmpty()) {
+        if (!sheet.has(AccountingField.CONTRIBUTOR.name())
+                && !fundingSourceMatcher.pledges().isEmpty()) {
             List<Question.Option> options = new ArrayList<>();
-            fundingSourceMatcher.pledges()
+            fundingSourceMatcher
+                    .pledges()
                     .forEach(it -> options.add(new Question.Option(it.id().toString(), Message.text(it.label()))));
             options.add(new Question.Option("NONE", Message.of("accounting.question.contribution.NONE")));
             questions.add(Question.of(
@@ -106,7 +108,12 @@ final class AccountingSchema implements ImportSchema {
         Question amountsQuestion = question(sheet, AMOUNTS, SIGNED, "RECEIVED", "SPENT");
         Remark assumption = Remark.of("SIGNS_ASSUMED", Message.of("accounting.warning.signs-assumed"));
         return hasNegatives(sheet)
-                ? new Question(amountsQuestion.key(), amountsQuestion.text(), amountsQuestion.options(), amountsQuestion.answer(), assumption)
+                ? new Question(
+                        amountsQuestion.key(),
+                        amountsQuestion.text(),
+                        amountsQuestion.options(),
+                        amountsQuestion.answer(),
+                        assumption)
                 : amountsQuestion;
     }
 

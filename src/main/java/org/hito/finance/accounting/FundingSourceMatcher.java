@@ -103,7 +103,8 @@ record FundingSourceMatcher(List<Pledge> pledges, List<Project> projects) {
             throw new AccountingRowException("accounting.problem.unknown-project", written);
         }
         if (found.size() > 1) {
-            throw new AccountingRowException("accounting.problem.ambiguous-project", written, list(found, Project::reference));
+            throw new AccountingRowException(
+                    "accounting.problem.ambiguous-project", written, list(found, Project::reference));
         }
         return found.get(0);
     }
@@ -125,7 +126,8 @@ record FundingSourceMatcher(List<Pledge> pledges, List<Project> projects) {
         // An empty cell in a column of projects means the initiative's own operations.
         found = prefer(found, it -> named.project() != null && it.project() == null);
         if (found.size() > 1) {
-            throw new AccountingRowException("accounting.problem.ambiguous-pledge", contributor, list(found, Pledge::label));
+            throw new AccountingRowException(
+                    "accounting.problem.ambiguous-pledge", contributor, list(found, Pledge::label));
         }
         return found.get(0);
     }

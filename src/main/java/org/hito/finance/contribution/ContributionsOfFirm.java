@@ -67,7 +67,11 @@ class ContributionsOfFirm implements OrganisationProfileSource, ContributionHist
 
     private Line line(Contribution it, @Nullable String path) {
         return new Line(
-                it.purpose(), amounts.of(it.amount(), it.currency()) + " · " + statusLabels.state(it), null, path, it.day());
+                it.purpose(),
+                amounts.of(it.amount(), it.currency()) + " · " + statusLabels.state(it),
+                null,
+                path,
+                it.day());
     }
 
     private String text(String key, Object... args) {

@@ -33,7 +33,8 @@ class LedgerRecords implements RecordDeclaration {
     private final ContributionBalances contributionBalances;
     private final FundedProjectLookup funded;
 
-    LedgerRecords(ContributionTable contributions, ContributionBalances contributionBalances, FundedProjectLookup funded) {
+    LedgerRecords(
+            ContributionTable contributions, ContributionBalances contributionBalances, FundedProjectLookup funded) {
         this.contributions = contributions;
         this.contributionBalances = contributionBalances;
         this.funded = funded;

@@ -124,7 +124,8 @@ public class PhaseContributions {
     @Transactional(propagation = Propagation.MANDATORY)
     public void recordResources(UUID initiative, Collection<SecuredResource> securedResources) {
         Map<String, ParticipantRegister.Part> participants = register.parts(
-                initiative, securedResources.stream().map(SecuredResource::contributor).toList());
+                initiative,
+                securedResources.stream().map(SecuredResource::contributor).toList());
         List<PledgeTerms> promises = securedResources.stream()
                 .map(it -> it.by(organisation(participants.get(it.contributor())), calendar.today()))
                 .toList();

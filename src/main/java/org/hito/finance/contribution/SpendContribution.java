@@ -30,7 +30,11 @@ public class SpendContribution implements FormCommand<Contribution, Contribution
     private final TeamAccess team;
     private final ContributionBalances contributionBalances;
 
-    SpendContribution(MovementRecorder movements, FundedProjectLookup projects, TeamAccess team, ContributionBalances contributionBalances) {
+    SpendContribution(
+            MovementRecorder movements,
+            FundedProjectLookup projects,
+            TeamAccess team,
+            ContributionBalances contributionBalances) {
         this.movements = movements;
         this.projects = projects;
         this.team = team;

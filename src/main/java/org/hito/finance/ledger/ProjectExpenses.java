@@ -44,7 +44,8 @@ public class ProjectExpenses {
 
     /** Raises the doubts about an expense that is about to be added. */
     public void check(UUID initiative, Spending it) {
-        moneyEntryWarnings.checkMovement(initiative, it.project(), Movement.Kind.SPENT, it.amount(), Spendings.CURRENCY);
+        moneyEntryWarnings.checkMovement(
+                initiative, it.project(), Movement.Kind.SPENT, it.amount(), Spendings.CURRENCY);
         moneyEntryWarnings.checkInvoice(initiative, it.payee(), it.invoiceNumber());
         List<LedgerEntry> cash = entries.of(List.of(), List.of(it.project())).stream()
                 .filter(LedgerEntry::inProjectBudget)

@@ -1,6 +1,6 @@
 package org.hito.finance.receivable;
-import io.swagger.v3.oas.annotations.media.Schema;
 
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.math.BigDecimal;
 import org.hito.organisation.register.NormalisedNumbers;
 

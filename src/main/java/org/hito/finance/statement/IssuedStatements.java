@@ -147,8 +147,8 @@ public class IssuedStatements {
                 currentUser.person(),
                 clock.instant(),
                 false);
-        String figures =
-                json.writeValueAsString(List.copyOf(StatementFigure.of(draft.accounts()).values()));
+        String figures = json.writeValueAsString(
+                List.copyOf(StatementFigure.of(draft.accounts()).values()));
         String reported = json.writeValueAsString(draft.differences());
         insert(issued, figures, reported);
         files.forEach((format, content) -> jdbc.sql(

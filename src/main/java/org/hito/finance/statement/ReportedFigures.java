@@ -54,7 +54,8 @@ record ReportedFigures(
     }
 
     /** A figure that one side lacks counts as zero there. */
-    List<StatementDifference> compare(Map<StatementFigure.Key, StatementFigure> known, Map<StatementFigure.Key, StatementFigure> current) {
+    List<StatementDifference> compare(
+            Map<StatementFigure.Key, StatementFigure> known, Map<StatementFigure.Key, StatementFigure> current) {
         Map<StatementFigure.Key, StatementFigure> both = new HashMap<>(known);
         both.putAll(current);
         return both.values().stream()

@@ -31,6 +31,7 @@ public record StatementDifference(
 
     /** What the funder knows once it has read this difference. */
     StatementFigure figure() {
-        return new StatementFigure(new StatementFigure.Key(contribution, kind, currency, day, concept), initiative, purpose, now);
+        return new StatementFigure(
+                new StatementFigure.Key(contribution, kind, currency, day, concept), initiative, purpose, now);
     }
 }

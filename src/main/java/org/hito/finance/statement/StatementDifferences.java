@@ -28,7 +28,8 @@ public class StatementDifferences {
     private final InitiativeAccess access;
     private final CommunityCalendar calendar;
 
-    StatementDifferences(JdbcClient jdbc, StatementQueries queries, InitiativeAccess access, CommunityCalendar calendar) {
+    StatementDifferences(
+            JdbcClient jdbc, StatementQueries queries, InitiativeAccess access, CommunityCalendar calendar) {
         this.jdbc = jdbc;
         this.queries = queries;
         this.access = access;
@@ -79,7 +80,8 @@ public class StatementDifferences {
             Map<StatementFigure.Key, StatementFigure> known = statement.known(issued);
             known.values().removeIf(it -> !initiatives.contains(it.initiative()));
             List<Pledge> covered = covered(statement, known.keySet(), pledges, touched);
-            found.addAll(statement.compare(known, StatementFigure.of(statementLedger.accounts(covered, statement.scope()))));
+            found.addAll(
+                    statement.compare(known, StatementFigure.of(statementLedger.accounts(covered, statement.scope()))));
         }
         return found;
     }

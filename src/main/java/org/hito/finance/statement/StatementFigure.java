@@ -38,13 +38,23 @@ record StatementFigure(Key key, UUID initiative, String purpose, BigDecimal amou
         return Stream.concat(
                 Stream.of(
                         of(statementAccount, FigureKind.PLEDGED, null, null, statementAccount.pledged()),
-                        of(statementAccount, FigureKind.OPENING_BALANCE, null, null, statementAccount.openingBalance())),
+                        of(
+                                statementAccount,
+                                FigureKind.OPENING_BALANCE,
+                                null,
+                                null,
+                                statementAccount.openingBalance())),
                 statementAccount.lines().stream()
-                        .map(it -> of(statementAccount, kind(it), it.day(), it.entry().concept(), it.amount())));
+                        .map(it -> of(
+                                statementAccount, kind(it), it.day(), it.entry().concept(), it.amount())));
     }
 
     private static StatementFigure of(
-            StatementAccount statementAccount, FigureKind kind, @Nullable LocalDate day, @Nullable String concept, BigDecimal amount) {
+            StatementAccount statementAccount,
+            FigureKind kind,
+            @Nullable LocalDate day,
+            @Nullable String concept,
+            BigDecimal amount) {
         Key key = new Key(statementAccount.id(), kind, statementAccount.currency(), day, concept);
         return new StatementFigure(key, statementAccount.initiative(), statementAccount.purpose(), amount);
     }

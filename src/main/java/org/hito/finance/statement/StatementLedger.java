@@ -61,7 +61,8 @@ public final class StatementLedger {
                 shared.put(it.id(), statementEntry);
             } else {
                 LineKind kind = it.receipt() ? LineKind.RECEIPT : LineKind.EXPENSE;
-                linesByContribution.add(it.contribution(), new StatementLine(kind, it.day(), it.amount(), statementEntry));
+                linesByContribution.add(
+                        it.contribution(), new StatementLine(kind, it.day(), it.amount(), statementEntry));
             }
         }
         sharesByProject = SharedExpenses.divide(entries);
@@ -69,7 +70,8 @@ public final class StatementLedger {
             StatementEntry expense = Objects.requireNonNull(shared.get(share.expense()));
             linesByContribution.add(
                     share.contribution(),
-                    new StatementLine(LineKind.PROJECT_SHARE, share.day(), NormalisedNumbers.number(share.amount()), expense));
+                    new StatementLine(
+                            LineKind.PROJECT_SHARE, share.day(), NormalisedNumbers.number(share.amount()), expense));
         });
     }
 

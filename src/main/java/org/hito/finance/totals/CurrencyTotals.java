@@ -11,7 +11,11 @@ import org.jspecify.annotations.Nullable;
  * @param overdue the outstanding part of the operating pledges whose due date has passed
  */
 public record CurrencyTotals(
-        String currency, @Nullable FundingCoverage coverage, ContributionSum operating, BigDecimal overdue, ContributionSum projects) {
+        String currency,
+        @Nullable FundingCoverage coverage,
+        ContributionSum operating,
+        BigDecimal overdue,
+        ContributionSum projects) {
 
     /** Null if nothing is known to be needed in this currency. */
     public @Nullable BigDecimal needed() {

@@ -59,7 +59,8 @@ public record Funding(
                 .reduce(ContributionSum.ZERO, ContributionSum::plus);
     }
 
-    private static List<BySource> bySource(List<Contribution> contributions, Function<List<Contribution>, ContributionSum> sum) {
+    private static List<BySource> bySource(
+            List<Contribution> contributions, Function<List<Contribution>, ContributionSum> sum) {
         return contributions.stream()
                 .map(Contribution::currency)
                 .distinct()

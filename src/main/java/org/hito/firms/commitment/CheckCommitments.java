@@ -162,7 +162,12 @@ public class CheckCommitments implements FormCommand<CommitmentWithResult, None>
         table.add(
                 it.id(),
                 new Result(
-                        submitted.kept(), submitted.hours(), submitted.amount(), submitted.words(), currentUser.person(), clock.instant()));
+                        submitted.kept(),
+                        submitted.hours(),
+                        submitted.amount(),
+                        submitted.words(),
+                        currentUser.person(),
+                        clock.instant()));
         AuditEntry entry = AuditEntry.of(
                         AuditStream.initiative(it.initiative()),
                         switch (submitted.kept()) {

@@ -94,8 +94,8 @@ public class SalesFollowUp implements FirmQuestionType {
         List<Guest> guests = firmEvents.guests(firmEventId);
         GuestStatus attendingStatus = guests.stream().anyMatch(Guest::wasThere) ? GuestStatus.CAME : GuestStatus.COMING;
         guests.stream()
-                .filter(guest ->
-                        guest.standing() == attendingStatus || met.contains(guest.firm().id()))
+                .filter(guest -> guest.standing() == attendingStatus
+                        || met.contains(guest.firm().id()))
                 .forEach(guest -> ask.askAboutEvent(
                         firmEventId, it.initiative(), guest.firm(), FirmQuestionKind.SALES, "SALES", messageArguments));
         return followUpSchedule.countFollowUp(it);

@@ -96,7 +96,9 @@ class GuestTable {
     }
 
     Optional<Guest> find(UUID firmEventId, UUID firm) {
-        return of(firmEventId).stream().filter(it -> it.firm().id().equals(firm)).findFirst();
+        return of(firmEventId).stream()
+                .filter(it -> it.firm().id().equals(firm))
+                .findFirst();
     }
 
     void invite(UUID firmEventId, Collection<UUID> firms) {

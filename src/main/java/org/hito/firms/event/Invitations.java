@@ -117,8 +117,8 @@ public class Invitations implements FirmQuestionType {
     /** Returns the firm's previous reply, which it may change. */
     private ObjectNode reply(FirmQuestion question) {
         ObjectNode previousReply = json.createObjectNode();
-        guest(question).filter(it -> it.answer() != null).ifPresent(it -> previousReply.put(
-                        "coming", String.valueOf(it.answer()))
+        guest(question).filter(it -> it.answer() != null).ifPresent(it -> previousReply
+                .put("coming", String.valueOf(it.answer()))
                 .put("who", it.who())
                 .put("wish", it.wish()));
         return previousReply;
@@ -155,8 +155,10 @@ public class Invitations implements FirmQuestionType {
                 .filter(change ->
                         change.about() == About.ENCOUNTER && !change.at().isBefore(question.askedAt()))
                 .findFirst()
-                .ifPresent(change -> contextLines.add(context("encounter.what-changed", eventTexts.describeChange(change))));
-        contextLines.add(new ContextLine(eventTexts.text("EncounterKind." + it.kind()), it.name(), "/encounters/" + it.id()));
+                .ifPresent(change ->
+                        contextLines.add(context("encounter.what-changed", eventTexts.describeChange(change))));
+        contextLines.add(
+                new ContextLine(eventTexts.text("EncounterKind." + it.kind()), it.name(), "/encounters/" + it.id()));
         contextLines.add(context("encounter.when", eventTexts.days(it) + " · " + it.place()));
         contextLines.add(context("encounter.purpose", it.purpose()));
         contextLines.add(context("encounter.agenda", it.agenda()));
@@ -166,7 +168,8 @@ public class Invitations implements FirmQuestionType {
         String met = meetings.of(it.id()).stream()
                 .filter(meeting -> it.status() != FirmEventStatus.CALLED_OFF
                         && meeting.has(question.firm().id()))
-                .map(meeting -> eventTexts.text("encounter.turn", meeting.turn()) + ": " + partner(meeting, question.firm()))
+                .map(meeting ->
+                        eventTexts.text("encounter.turn", meeting.turn()) + ": " + partner(meeting, question.firm()))
                 .collect(Collectors.joining("\n"));
         if (!met.isEmpty()) {
             contextLines.add(context("encounter.your-meetings", met));

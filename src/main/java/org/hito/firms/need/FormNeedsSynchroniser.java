@@ -101,7 +101,8 @@ public class FormNeedsSynchroniser {
 
     private static boolean same(Need existing, NeedRow submitted, @Nullable UUID firm) {
         return existing.what().equals(submitted.what().strip())
-                && Objects.equals(existing.firm() == null ? null : existing.firm().id(), firm)
+                && Objects.equals(
+                        existing.firm() == null ? null : existing.firm().id(), firm)
                 && existing.area() == submitted.area();
     }
 }

@@ -12,8 +12,8 @@ import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
 import org.hito.platform.NotFound;
 import org.hito.workflow.engine.DeployedForms;
-import org.hito.workflow.task.TaskForms;
 import org.hito.workflow.task.StartFormSubject;
+import org.hito.workflow.task.TaskForms;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -98,7 +98,10 @@ public class OwnFirm {
     /** The form in which the firm states a need. */
     public TaskForms.PreparedForm needForm() {
         return taskForms.again(
-                deployed.latest(RecordNeed.FORM), RecordNeed.OF_ITSELF, json.createObjectNode(), new StartFormSubject(null, null));
+                deployed.latest(RecordNeed.FORM),
+                RecordNeed.OF_ITSELF,
+                json.createObjectNode(),
+                new StartFormSubject(null, null));
     }
 
     public FirmAnswerLinks.OpenedQuestion question(UUID id) {

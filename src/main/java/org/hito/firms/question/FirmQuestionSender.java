@@ -124,12 +124,14 @@ public class FirmQuestionSender {
     @Transactional(propagation = Propagation.MANDATORY)
     public FirmQuestion askAboutSubject(
             UUID subject, UUID initiative, Need.Firm firm, FirmQuestionKind about, Map<String, String> extraFacts) {
-        return ask(initiative, firm, about, new Link(null, null, subject), extraFacts).orElseThrow();
+        return ask(initiative, firm, about, new Link(null, null, subject), extraFacts)
+                .orElseThrow();
     }
 
     /** Mails a contact who has consented. No reply is expected, and no task to call is created. */
     @Transactional(propagation = Propagation.MANDATORY)
-    void notifyByMail(UUID subject, UUID initiative, Need.Firm firm, FirmQuestionKind about, Map<String, String> extraFacts) {
+    void notifyByMail(
+            UUID subject, UUID initiative, Need.Firm firm, FirmQuestionKind about, Map<String, String> extraFacts) {
         reachable(firm, about).ifPresent(it -> {
             Link link = new Link(null, null, subject);
             send(question(initiative, firm, about, link, it, clock.instant()), it, about.name(), extraFacts);

@@ -21,7 +21,11 @@ class AuditEntryPages {
     private final AuditValueFormatter valueFormatter;
     private final History history;
 
-    AuditEntryPages(AuditEntryFormatter reading, TaskModelVersion inForce, AuditValueFormatter valueFormatter, History history) {
+    AuditEntryPages(
+            AuditEntryFormatter reading,
+            TaskModelVersion inForce,
+            AuditValueFormatter valueFormatter,
+            History history) {
         this.reading = reading;
         this.inForce = inForce;
         this.valueFormatter = valueFormatter;

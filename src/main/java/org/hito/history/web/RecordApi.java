@@ -2,9 +2,9 @@ package org.hito.history.web;
 
 import io.swagger.v3.oas.annotations.Operation;
 import java.util.UUID;
-import org.hito.annulment.Annulment;
 import org.hito.annulment.AnnullableRecord;
 import org.hito.annulment.AnnullableRecordLoader;
+import org.hito.annulment.Annulment;
 import org.hito.command.Target;
 import org.hito.history.RecordDetails;
 import org.hito.platform.web.ApiSubject;

@@ -75,8 +75,8 @@ public class WebAuthnCeremony {
             PublicKeyCredential<AuthenticatorAssertionResponse> answer,
             UUID person,
             PasskeyOrigin passkeyOrigin) {
-        PublicKeyCredentialUserEntity owner = nullIfRejected(
-                () -> operationsFor(passkeyOrigin).authenticate(new RelyingPartyAuthenticationRequest(issuedOptions, answer)));
+        PublicKeyCredentialUserEntity owner = nullIfRejected(() -> operationsFor(passkeyOrigin)
+                .authenticate(new RelyingPartyAuthenticationRequest(issuedOptions, answer)));
         return owner != null && PasskeyTable.person(owner.getId()).equals(person);
     }
 

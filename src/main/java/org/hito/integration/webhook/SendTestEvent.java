@@ -60,7 +60,8 @@ class SendTestEvent implements ButtonCommand<Webhook, WebhookDelivery> {
         WebhookMessages.Message message = messages.test(webhook);
         WebhookAttempt webhookAttempt = client.post(webhook, message.id(), message.body());
         return transaction.execute(status -> {
-            WebhookDelivery delivery = queue.recordTest(webhooks.lock(Target.of(webhook.id())), message, webhookAttempt);
+            WebhookDelivery delivery =
+                    queue.recordTest(webhooks.lock(Target.of(webhook.id())), message, webhookAttempt);
             auditLog.record(webhook.auditEntry(WebhookRecords.TESTED));
             return delivery;
         });

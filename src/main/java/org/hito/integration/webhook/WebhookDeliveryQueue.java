@@ -78,7 +78,8 @@ class WebhookDeliveryQueue {
                 .filter(webhook -> webhookAttempt.succeeded() || webhook.url().equals(sentTo.url()))
                 .ifPresent(webhook -> {
                     Instant now = clock.instant();
-                    deliveries.recordAttempt(delivery.id(), webhookAttempt, now, retryAt(delivery, webhookAttempt, now));
+                    deliveries.recordAttempt(
+                            delivery.id(), webhookAttempt, now, retryAt(delivery, webhookAttempt, now));
                     if (!webhookAttempt.succeeded()) {
                         continueOutage(webhook, webhookAttempt, now);
                     }

@@ -115,7 +115,10 @@ class WebhookDeliveryTable {
                 .param("id", id)
                 .param("state", (webhookAttempt.succeeded() ? DeliveryState.DELIVERED : afterFailure).name())
                 .param("now", Timestamp.from(now))
-                .param("next", webhookAttempt.succeeded() || retryAt == null ? null : Timestamp.from(retryAt), Types.TIMESTAMP)
+                .param(
+                        "next",
+                        webhookAttempt.succeeded() || retryAt == null ? null : Timestamp.from(retryAt),
+                        Types.TIMESTAMP)
                 .param("status", webhookAttempt.httpStatus(), Types.INTEGER)
                 .param("failure", webhookAttempt.failure(), Types.VARCHAR)
                 .query(ROW)

@@ -80,7 +80,8 @@ final class ChangeSummary {
     }
 
     private Change whole(FileChanges file, List<Change> parts) {
-        Set<String> boilerplate = Set.of(comparisonTexts.label("isExecutable"), comparisonTexts.label("camunda.historyTimeToLive"));
+        Set<String> boilerplate =
+                Set.of(comparisonTexts.label("isExecutable"), comparisonTexts.label("camunda.historyTimeToLive"));
         return new Change(
                 file.status(),
                 "",
@@ -155,8 +156,8 @@ final class ChangeSummary {
         List<Change> own = new ArrayList<>();
         for (Change text : bundle.changes()) {
             String key = text.element();
-            Detail detail =
-                    new Detail(comparisonTexts.text("english"), null, english.getOrDefault(key, comparisonTexts.text("not-set")));
+            Detail detail = new Detail(
+                    comparisonTexts.text("english"), null, english.getOrDefault(key, comparisonTexts.text("not-set")));
             boolean attached = oldTexts.containsKey(key) != newTexts.containsKey(key) || attach(key, detail);
             // The label of an arrow has no entry of its own, and is part of that of its source.
             if (!attached && Objects.equals(oldTexts.get(key), newTexts.get(key))) {

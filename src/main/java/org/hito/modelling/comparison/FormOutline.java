@@ -94,7 +94,8 @@ final class FormOutline {
     private OutlineElement part(Field field) {
         boolean question = field.json.has("key");
         String kind = question ? "question" : field.json.has("components") ? "section" : "text";
-        OutlineElement outlineElement = new OutlineElement(field.id, comparisonTexts.text("kind." + kind), name(field.id));
+        OutlineElement outlineElement =
+                new OutlineElement(field.id, comparisonTexts.text("kind." + kind), name(field.id));
         putAll(outlineElement, "", field.json);
         if (question && !outlineElement.properties().containsKey("validate.required")) {
             put(outlineElement, "validate.required", BooleanNode.FALSE);

@@ -36,7 +36,8 @@ record OutlineComparison(Outline before, Outline after, ComparisonTexts wording)
             }
             List<Detail> details = differences(old, outlineElement);
             if (moved.contains(outlineElement.id())) {
-                details.add(new Detail(wording.label("position"), position(before, old), position(after, outlineElement)));
+                details.add(
+                        new Detail(wording.label("position"), position(before, old), position(after, outlineElement)));
             }
             if (!details.isEmpty()) {
                 changed.add(change(Status.CHANGED, outlineElement, details));
@@ -50,7 +51,8 @@ record OutlineComparison(Outline before, Outline after, ComparisonTexts wording)
     }
 
     private static Change change(Status status, OutlineElement outlineElement, List<Detail> details) {
-        return new Change(status, outlineElement.id(), outlineElement.kind() + " " + outlineElement.name(), List.copyOf(details));
+        return new Change(
+                status, outlineElement.id(), outlineElement.kind() + " " + outlineElement.name(), List.copyOf(details));
     }
 
     private List<Detail> detailsOfNew(OutlineElement outlineElement) {

@@ -37,7 +37,8 @@ final class ProcessChangeSummary {
 
     private final Set<String> moved = new HashSet<>();
 
-    ProcessChangeSummary(ProcessOutline before, ProcessOutline after, List<Change> changes, ComparisonTexts comparisonTexts) {
+    ProcessChangeSummary(
+            ProcessOutline before, ProcessOutline after, List<Change> changes, ComparisonTexts comparisonTexts) {
         this.before = before;
         this.after = after;
         this.oldLinks = before.links();
@@ -218,8 +219,8 @@ final class ProcessChangeSummary {
                             it -> !process.type(it).endsWith("Gateway") && isAccessory(process, links, it)))
                     .orElseThrow();
             if (!process.type(node).endsWith("Gateway")) {
-                return Optional.of(
-                        comparisonTexts.text(joined ? "position.after-join" : "position.after", process.reference(node)));
+                return Optional.of(comparisonTexts.text(
+                        joined ? "position.after-join" : "position.after", process.reference(node)));
             }
             joined |= into(links, node).size() > 1;
         }

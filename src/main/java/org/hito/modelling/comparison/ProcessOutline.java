@@ -50,7 +50,11 @@ final class ProcessOutline {
     private final Map<String, String> questionLabels = new HashMap<>();
 
     /** @param forms finds a form of the same release by its id */
-    ProcessOutline(String process, byte[] content, Function<String, Optional<FormOutline>> forms, ComparisonTexts comparisonTexts) {
+    ProcessOutline(
+            String process,
+            byte[] content,
+            Function<String, Optional<FormOutline>> forms,
+            ComparisonTexts comparisonTexts) {
         this.process = process;
         this.comparisonTexts = comparisonTexts;
         this.expressions = new ExpressionDescriber(comparisonTexts);
@@ -139,7 +143,9 @@ final class ProcessOutline {
         String id = node.getAttribute("id");
         OutlineElement outlineElement = new OutlineElement(id, kind(node), name(id));
         outlineElement.put("kind", comparisonTexts.label("type"), ModelXml.name(node), kind(node));
-        values(node).forEach((key, value) -> outlineElement.put(key, comparisonTexts.label(key), value, describe(key, value)));
+        values(node)
+                .forEach((key, value) ->
+                        outlineElement.put(key, comparisonTexts.label(key), value, describe(key, value)));
         List<Element> flows = outgoing(node);
         outlineElement.put(
                 "next",
@@ -164,11 +170,14 @@ final class ProcessOutline {
                                 comparisonTexts.messageOr(
                                         "analysis.done-by." + it,
                                         comparisonTexts.text(
-                                                "own-group", comparisonTexts.groups().apply(it)))))
+                                                "own-group",
+                                                comparisonTexts.groups().apply(it)))))
                         .collect(Collectors.joining(", "));
             case "camunda.formRef" -> comparisonTexts.quote(formTitles.getOrDefault(value, value));
-            case "camunda.decisionRef" -> comparisonTexts.quote(comparisonTexts.messageOr("DecisionTable." + value, value));
-            case "camunda.delegateExpression" -> value.equals("${remindDelegate}") ? comparisonTexts.text("reminder") : value;
+            case "camunda.decisionRef" ->
+                comparisonTexts.quote(comparisonTexts.messageOr("DecisionTable." + value, value));
+            case "camunda.delegateExpression" ->
+                value.equals("${remindDelegate}") ? comparisonTexts.text("reminder") : value;
             case "calledElement" -> comparisonTexts.textOr("process." + value, value);
             case "camunda.dueDate" -> expressions.dueDate(value);
             case "timerEventDefinition.timeDuration" -> expressions.duration(value);

@@ -90,8 +90,8 @@ public class ReleaseComparison implements ActivationWarnings {
     /** Names the change that going back undoes, and the values that return. */
     private static String loss(FileChanges file, FileChanges.Change change, ComparisonTexts comparisonTexts) {
         boolean wholeFile = change.element().isEmpty() && change.status() != FileChanges.Status.CHANGED;
-        String loss =
-                comparisonTexts.text((wholeFile ? "undone.file." : "undone.") + change.status(), change.title(), file.title());
+        String loss = comparisonTexts.text(
+                (wholeFile ? "undone.file." : "undone.") + change.status(), change.title(), file.title());
         String earlier = change.details().stream()
                 .filter(it -> it.before() != null)
                 .map(it -> (it.label() + ": " + it.before()).replace("\n", "; "))

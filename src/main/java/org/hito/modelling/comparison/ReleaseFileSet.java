@@ -92,7 +92,8 @@ record ReleaseFileSet(Map<String, byte[]> files, ComparisonTexts wording) {
     private Outline translations(String file, byte[] content) {
         List<OutlineElement> parts = new ArrayList<>();
         TranslationFile.parse(content).forEach((key, text) -> {
-            OutlineElement outlineElement = new OutlineElement(key, wording.text("kind.translation"), wording.quote(text));
+            OutlineElement outlineElement =
+                    new OutlineElement(key, wording.text("kind.translation"), wording.quote(text));
             outlineElement.put("translation", wording.label("text"), text, text);
             parts.add(outlineElement);
         });

@@ -40,11 +40,13 @@ final class TableOutline {
         Map<String, String> values = values(definitions);
         values.keySet().removeAll(Set.of("name", "namespace"));
         values.putIfAbsent("decision.decisionTable.hitPolicy", "UNIQUE");
-        String name = comparisonTexts.translate("DecisionTable." + decision, values.getOrDefault("decision.name", decision));
+        String name =
+                comparisonTexts.translate("DecisionTable." + decision, values.getOrDefault("decision.name", decision));
         OutlineElement root = part("", "table", comparisonTexts.quote(name), values);
         List<OutlineElement> parts = new ArrayList<>(List.of(root));
         for (String kind : List.of("input", "output")) {
-            elements(kind).forEach(it -> parts.add(part(columnId(it), kind, comparisonTexts.quote(heading(it)), values(it))));
+            elements(kind)
+                    .forEach(it -> parts.add(part(columnId(it), kind, comparisonTexts.quote(heading(it)), values(it))));
         }
         List<OutlineElement> rules = rules();
         parts.addAll(rules);
@@ -65,7 +67,8 @@ final class TableOutline {
 
     private String result(String value) {
         String prefix = decision.equals("gate-criteria") ? "project.criterion." : "reason." + decision + ".";
-        return comparisonTexts.messageOr(prefix + value, comparisonTexts.textOr("result." + value, comparisonTexts.value(value)));
+        return comparisonTexts.messageOr(
+                prefix + value, comparisonTexts.textOr("result." + value, comparisonTexts.value(value)));
     }
 
     private List<OutlineElement> rules() {

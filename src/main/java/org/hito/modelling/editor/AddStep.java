@@ -29,7 +29,12 @@ class AddStep implements GuidedChange {
     private final AnswerConditions conditions;
     private final ReviewLoop reviews;
 
-    AddStep(DraftTexts texts, EditableSteps editableSteps, AssigneeOptions assigneeOptions, AnswerConditions conditions, ReviewLoop reviews) {
+    AddStep(
+            DraftTexts texts,
+            EditableSteps editableSteps,
+            AssigneeOptions assigneeOptions,
+            AnswerConditions conditions,
+            ReviewLoop reviews) {
         this.texts = texts;
         this.editableSteps = editableSteps;
         this.assigneeOptions = assigneeOptions;

@@ -42,7 +42,11 @@ class PreviewPages {
     private final MessageSource messages;
 
     PreviewPages(
-            ModelReleases releases, Drafts drafts, DraftTexts texts, AssigneeOptions assigneeOptions, MessageSource messages) {
+            ModelReleases releases,
+            Drafts drafts,
+            DraftTexts texts,
+            AssigneeOptions assigneeOptions,
+            MessageSource messages) {
         this.releases = releases;
         this.drafts = drafts;
         this.texts = texts;

@@ -87,7 +87,8 @@ final class ProcessGraph {
     }
 
     /** A new user task that is not yet connected. */
-    Element addTask(String id, Element sibling, BilingualText name, BilingualText instructions, String form, String who) {
+    Element addTask(
+            String id, Element sibling, BilingualText name, BilingualText instructions, String form, String who) {
         Element task = name(add("userTask", id, sibling), name);
         useForm(task, form);
         AssigneeOptions.assign(task, who);

@@ -71,8 +71,9 @@ class ReassignStep implements GuidedChange {
         Element task = graph.node(id);
         String who = answers.path("who").asString();
         Optional<Element> before = lanes.of(task);
-        Optional<Element> after =
-                who.equals(AssigneeOptions.of(task)) ? before : lanes.forPerformers(who, assigneeOptions.laneName(who), task);
+        Optional<Element> after = who.equals(AssigneeOptions.of(task))
+                ? before
+                : lanes.forPerformers(who, assigneeOptions.laneName(who), task);
         AssigneeOptions.assign(task, who);
         ProcessGraph.setDueDays(task, answers.path("dueDays").asInt(0));
         if (!after.equals(before)) {

@@ -1,6 +1,6 @@
 package org.hito.modelling.migration;
-import io.swagger.v3.oas.annotations.media.Schema;
 
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;
 import java.util.UUID;
 import org.hito.workflow.migration.MigrationChange;

@@ -1,6 +1,6 @@
 package org.hito.modelling.migration;
-import io.swagger.v3.oas.annotations.media.Schema;
 
+import io.swagger.v3.oas.annotations.media.Schema;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 

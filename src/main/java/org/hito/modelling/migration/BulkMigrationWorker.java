@@ -28,7 +28,8 @@ class BulkMigrationWorker {
     private final CurrentUser currentUser;
     private final TransactionTemplate transaction;
 
-    BulkMigrationWorker(BulkMigrationQueue queue, Migrations migrations, CurrentUser currentUser, TransactionTemplate transaction) {
+    BulkMigrationWorker(
+            BulkMigrationQueue queue, Migrations migrations, CurrentUser currentUser, TransactionTemplate transaction) {
         this.queue = queue;
         this.migrations = migrations;
         this.currentUser = currentUser;
@@ -64,7 +65,10 @@ class BulkMigrationWorker {
 
     private boolean rehearse(BulkMigrationQueue.Job job) {
         MigrationReport report = migrations.rehearse(job.initiative(), job.target());
-        return queue.finish(job, report.possible() ? BulkMigrationItem.State.READY : BulkMigrationItem.State.BLOCKED, report.changes());
+        return queue.finish(
+                job,
+                report.possible() ? BulkMigrationItem.State.READY : BulkMigrationItem.State.BLOCKED,
+                report.changes());
     }
 
     private boolean migrate(BulkMigrationQueue.Job job) {
@@ -83,6 +87,9 @@ class BulkMigrationWorker {
     }
 
     private void block(BulkMigrationQueue.Job job, ProblemException obstacle) {
-        queue.finish(job, BulkMigrationItem.State.BLOCKED, migrations.blocked(obstacle).changes());
+        queue.finish(
+                job,
+                BulkMigrationItem.State.BLOCKED,
+                migrations.blocked(obstacle).changes());
     }
 }

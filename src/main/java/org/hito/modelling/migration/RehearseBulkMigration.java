@@ -31,7 +31,11 @@ public class RehearseBulkMigration implements ButtonCommand<ModelRelease, BulkMi
     private final AuditLog auditLog;
 
     RehearseBulkMigration(
-            BulkMigrationQueue queue, OutdatedProcessFinder outdated, ModelReleases releases, People people, AuditLog auditLog) {
+            BulkMigrationQueue queue,
+            OutdatedProcessFinder outdated,
+            ModelReleases releases,
+            People people,
+            AuditLog auditLog) {
         this.queue = queue;
         this.outdated = outdated;
         this.releases = releases;

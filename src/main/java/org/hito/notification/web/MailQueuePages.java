@@ -33,7 +33,8 @@ class MailQueuePages {
     private final MessageFormatter messageFormatter;
     private final Commands commands;
 
-    MailQueuePages(MailQueueMonitor queue, SendTestMail testMail, MessageFormatter messageFormatter, Commands commands) {
+    MailQueuePages(
+            MailQueueMonitor queue, SendTestMail testMail, MessageFormatter messageFormatter, Commands commands) {
         this.queue = queue;
         this.testMail = testMail;
         this.messageFormatter = messageFormatter;

@@ -92,13 +92,17 @@ class FinanceRowsRecorder {
                 && stored.day().toString().equals(form.path("pledgedOn").asString())
                 && Objects.toString(stored.project(), RecordContributionForm.NO_PROJECT)
                         .equals(form.path("project").asString())
-                && participants.resolve(stored.initiative(), form.path("contributor").asString())
+                && participants
+                        .resolve(stored.initiative(), form.path("contributor").asString())
                         .filter(stored.organisation()::equals)
                         .isPresent();
     }
 
     private static ObjectNode read(
-            HistoricalSheetRow row, Vocabulary<UUID> projects, Vocabulary<String> currencies, HistoricalDataImportRun workbook) {
+            HistoricalSheetRow row,
+            Vocabulary<UUID> projects,
+            Vocabulary<String> currencies,
+            HistoricalDataImportRun workbook) {
         String currency = named(row, "currency", currencies, "past.problem.currency")
                 .or(() -> row.currencyOf("amount"))
                 .orElse(Spendings.CURRENCY);

@@ -71,7 +71,8 @@ public class HistoricalDataRecorder {
                     .filter(it -> !schema.isLedger(sheet) && VoidMark.isIn(it))
                     .forEach(it -> findings.note("VOID_ROW", sheet.sheet().name(), "", it.number()));
         }
-        HistoricalDataImportRun workbook = new HistoricalDataImportRun(initiative, arrivedOn, sheets, findings, progress, services);
+        HistoricalDataImportRun workbook =
+                new HistoricalDataImportRun(initiative, arrivedOn, sheets, findings, progress, services);
         List<Project> added = projects.record(workbook);
         indicators.record(workbook);
         measurements.record(workbook);

@@ -77,7 +77,8 @@ class IndicatorRowsRecorder {
         }));
     }
 
-    private static ObjectNode read(HistoricalSheetRow row, List<HistoricalSheetRow> targetRows, HistoricalDataImportRun workbook) {
+    private static ObjectNode read(
+            HistoricalSheetRow row, List<HistoricalSheetRow> targetRows, HistoricalDataImportRun workbook) {
         String unit = row.text("unit");
         String source =
                 row.text("source").isEmpty() ? workbook.format(Message.of("past.default-source")) : row.text("source");

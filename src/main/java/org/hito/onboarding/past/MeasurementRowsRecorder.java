@@ -30,7 +30,8 @@ class MeasurementRowsRecorder {
     private final RecordMeasurement record;
     private final Amounts amounts;
 
-    MeasurementRowsRecorder(Indicators indicators, Measurements measurements, RecordMeasurement record, Amounts amounts) {
+    MeasurementRowsRecorder(
+            Indicators indicators, Measurements measurements, RecordMeasurement record, Amounts amounts) {
         this.indicators = indicators;
         this.measurements = measurements;
         this.record = record;

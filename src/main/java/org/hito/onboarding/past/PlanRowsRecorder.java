@@ -86,7 +86,8 @@ class PlanRowsRecorder {
     }
 
     /** A value of the whole plan. One row is enough, and the others must not contradict it. */
-    private static <T> Optional<T> once(List<HistoricalSheetRow> rows, String key, Function<HistoricalSheetRow, Optional<T>> read) {
+    private static <T> Optional<T> once(
+            List<HistoricalSheetRow> rows, String key, Function<HistoricalSheetRow, Optional<T>> read) {
         Optional<T> first = Optional.empty();
         for (HistoricalSheetRow row : rows) {
             Optional<T> value = read.apply(row);

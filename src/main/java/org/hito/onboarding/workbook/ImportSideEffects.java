@@ -49,7 +49,8 @@ class ImportSideEffects {
 
     /** The initiative, with the pledges and receipts that its form recorded. */
     List<ImportItem> ofNewInitiative(UUID initiative) {
-        List<ImportItem> items = new ArrayList<>(List.of(ImportItem.created(InitiativeImportReversal.TYPE, initiative)));
+        List<ImportItem> items =
+                new ArrayList<>(List.of(ImportItem.created(InitiativeImportReversal.TYPE, initiative)));
         List<Contribution> pledges = contributions.of(initiative);
         pledges.forEach(it -> items.add(ImportItem.created(Contribution.TYPE, it.id())));
         pledges.stream()

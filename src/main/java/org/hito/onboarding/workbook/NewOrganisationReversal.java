@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.annulment.batch.ImportItem;
 import org.hito.annulment.batch.ImportReversal;
-import org.hito.annulment.batch.KeptReason;
 import org.hito.annulment.batch.ImportedRecordAnnuller;
+import org.hito.annulment.batch.KeptReason;
 import org.hito.organisation.register.Organisations;
 import org.springframework.stereotype.Component;
 

@@ -12,8 +12,8 @@ import org.hito.creation.importing.InitiativeImportTable;
 import org.hito.creation.importing.RequestImportConfirmation;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
-import org.hito.onboarding.past.HistoricalDataRecorder;
 import org.hito.onboarding.past.HistoricalDataImportRun;
+import org.hito.onboarding.past.HistoricalDataRecorder;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.DryRuns;
 import org.hito.platform.StateConflict;
@@ -137,7 +137,9 @@ public class WorkbookImports {
                 calendar.dayOf(importTable.of(initiative.id()).orElseThrow().broughtAt());
         HistoricalDataImportRun workbook = past.record(initiative, arrivedOn, mapping.sheets(), report, progress);
         List<ImportItem> items = Stream.of(
-                        importSideEffects.organisationsSince(initiative.id(), organisationsBefore), ofForm, workbook.items())
+                        importSideEffects.organisationsSince(initiative.id(), organisationsBefore),
+                        ofForm,
+                        workbook.items())
                 .flatMap(List::stream)
                 .toList();
         return new Run(

@@ -60,7 +60,8 @@ final class WorkbookReport implements HistoricalDataProblems {
     }
 
     private void listUnused(String sheet, int row, String content) {
-        unused.add(Message.of("creation.arrival.sheet.left", sheet, row, content).in(texts));
+        unused.add(
+                Message.of("creation.arrival.sheet.left", sheet, row, content).in(texts));
     }
 
     @Override

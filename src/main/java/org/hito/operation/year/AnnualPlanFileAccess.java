@@ -20,7 +20,8 @@ class AnnualPlanFileAccess implements ReadGrant {
     private final InitiativeAccess access;
     private final RoundAccess rounds;
 
-    AnnualPlanFileAccess(YearDocuments documents, Initiatives initiatives, InitiativeAccess access, RoundAccess rounds) {
+    AnnualPlanFileAccess(
+            YearDocuments documents, Initiatives initiatives, InitiativeAccess access, RoundAccess rounds) {
         this.documents = documents;
         this.initiatives = initiatives;
         this.access = access;

@@ -26,7 +26,8 @@ class AnnualPlanRecall implements Recallable {
     @Override
     public boolean covers(Item item) {
         return item.kind() == ItemKind.YEAR
-                && documents.ofItem(item.id())
+                && documents
+                        .ofItem(item.id())
                         .filter(it -> it.kind() == YearDocument.Kind.PLAN)
                         .isPresent();
     }

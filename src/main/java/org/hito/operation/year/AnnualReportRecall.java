@@ -27,7 +27,8 @@ class AnnualReportRecall implements Recallable {
     @Override
     public boolean covers(Item item) {
         return item.kind() == ItemKind.YEAR
-                && documents.ofItem(item.id())
+                && documents
+                        .ofItem(item.id())
                         .filter(it -> it.kind() == YearDocument.Kind.REPORT)
                         .isPresent();
     }

@@ -23,7 +23,8 @@ class AnnualReportVoteLabels implements VoteExplanations {
 
     @Override
     public Map<Vote, String> of(UUID item) {
-        return documents.ofItem(item)
+        return documents
+                .ofItem(item)
                 .filter(it -> it.kind() == YearDocument.Kind.REPORT)
                 .map(it -> EnumSet.complementOf(EnumSet.of(Vote.ABSTAIN)).stream()
                         .collect(Collectors.toMap(Function.identity(), vote -> text.say("operation.answer." + vote))))

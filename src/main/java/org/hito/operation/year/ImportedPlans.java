@@ -107,7 +107,8 @@ public class ImportedPlans {
         auditLog.record(YearAuditWriter.withState(operatingYear, YearRecords.IMPORTED)
                 .with("firstQuarter", operatingYear.firstQuarter())
                 .with("decidedBy", plan.approvedBy()));
-        plan.actions().forEach(it -> auditLog.record(PlanActionAudit.added(operatingYear, PlanActionAudit.PLANNED, it)));
+        plan.actions()
+                .forEach(it -> auditLog.record(PlanActionAudit.added(operatingYear, PlanActionAudit.PLANNED, it)));
         if (running) {
             processes.startAt(
                     FIRST_REPORT, YearModel.ID, id.toString(), Map.of(YearModel.INITIATIVE, initiative.toString()));

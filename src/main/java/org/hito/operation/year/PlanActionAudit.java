@@ -127,7 +127,8 @@ class PlanActionAudit {
 
     /** Before the baseline, an action without an entry is no difference. */
     List<Comparison> comparisons() {
-        Comparison actions = new Comparison(KIND, EVENTS, List.of(ID), COMPARED, Match.LAST, stored(), PlanActionAudit::read)
+        Comparison actions = new Comparison(
+                        KIND, EVENTS, List.of(ID), COMPARED, Match.LAST, stored(), PlanActionAudit::read)
                 .since(COMPARED.toArray(String[]::new));
         return List.of(baselines.names().contains(KIND) ? actions.alwaysEntered() : actions);
     }

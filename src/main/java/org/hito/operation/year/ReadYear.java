@@ -119,7 +119,8 @@ public class ReadYear {
 
     private List<YearView.IndicatorComparison> compared(OperatingYear operatingYear) {
         return compare.of(operatingYear.initiative(), operatingYear.number()).stream()
-                .map(it -> new YearView.IndicatorComparison(it.name(), comparisonTexts.said(it), comparisonTexts.trust(it)))
+                .map(it -> new YearView.IndicatorComparison(
+                        it.name(), comparisonTexts.said(it), comparisonTexts.trust(it)))
                 .toList();
     }
 

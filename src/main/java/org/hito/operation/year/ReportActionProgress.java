@@ -133,13 +133,14 @@ public class ReportActionProgress
         List<YearAction> plan = actions.of(operatingYear.id());
         for (ActionMove move : moves(plan, ActionAccess.in(plan, id), progressReport)) {
             actions.change(move.after());
-            auditLog.record(PlanActionAudit.changed(operatingYear, "operation.action-moved", move.before(), move.after())
-                    .changed(
-                            "end",
-                            move.before().end().toString(),
-                            move.after().end().toString())
-                    .with("date", move.after().end().toString())
-                    .with("grounds", progressReport.grounds()));
+            auditLog.record(
+                    PlanActionAudit.changed(operatingYear, "operation.action-moved", move.before(), move.after())
+                            .changed(
+                                    "end",
+                                    move.before().end().toString(),
+                                    move.after().end().toString())
+                            .with("date", move.after().end().toString())
+                            .with("grounds", progressReport.grounds()));
             if (progressReport.grounds() == null) {
                 plausibilityWarnings.raise("MOVED_WITHOUT_REASON");
             }

@@ -16,10 +16,10 @@ import org.hito.audit.Comparison.Row;
 import org.hito.audit.Comparison.Rows;
 import org.hito.audit.Comparison.Share;
 import org.hito.audit.record.AuditedRows;
+import org.hito.audit.record.DisplayedRecords;
 import org.hito.audit.record.PageContent;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
-import org.hito.audit.record.DisplayedRecords;
 import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -144,7 +144,8 @@ class YearDocumentRecords implements RecordDeclaration {
     private @Nullable Object ofYears(@Nullable Object logged) {
         return logged instanceof List<?> given
                 ? given.stream()
-                        .filter(it -> it instanceof Map<?, ?> paper && documents.handles(String.valueOf(paper.get(PATH))))
+                        .filter(it ->
+                                it instanceof Map<?, ?> paper && documents.handles(String.valueOf(paper.get(PATH))))
                         .map(it -> (Map<?, ?>) it)
                         .map(it ->
                                 Map.of(PATH, String.valueOf(it.get(PATH)), "sha256", String.valueOf(it.get("sha256"))))

@@ -17,6 +17,7 @@ import org.hito.audit.Comparison.Rows;
 import org.hito.audit.HistoryEntry;
 import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.Baseline;
+import org.hito.audit.record.DisplayedRecords;
 import org.hito.audit.record.EntryLinks.Link;
 import org.hito.audit.record.LiveTable;
 import org.hito.audit.record.PublishedEvents;
@@ -24,7 +25,6 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.SearchScope;
 import org.hito.audit.record.Searchable;
-import org.hito.audit.record.DisplayedRecords;
 import org.hito.council.item.ItemVisibilitySql;
 import org.hito.platform.Ids;
 import org.springframework.stereotype.Component;
@@ -123,7 +123,8 @@ public class YearRecords implements RecordDeclaration {
     private static Optional<DisplayedRecords> actionsOn(String page) {
         Matcher year = YEAR_PAGE.matcher(page);
         return year.matches()
-                ? Ids.find(year.group(1)).map(it -> new DisplayedRecords(AuditStream.initiative(it), Set.of(PlanActionAudit.KIND)))
+                ? Ids.find(year.group(1))
+                        .map(it -> new DisplayedRecords(AuditStream.initiative(it), Set.of(PlanActionAudit.KIND)))
                 : Optional.empty();
     }
 

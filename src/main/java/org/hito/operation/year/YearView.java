@@ -104,7 +104,8 @@ public record YearView(
     }
 
     YearView reported(String newReport) {
-        return new YearView(year, goal, actions, quarters, factors, evaluation, newReport, design, compared, end, steps);
+        return new YearView(
+                year, goal, actions, quarters, factors, evaluation, newReport, design, compared, end, steps);
     }
 
     YearView withSteps(List<DoneStep> done) {

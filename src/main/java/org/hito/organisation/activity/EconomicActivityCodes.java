@@ -1,6 +1,6 @@
 package org.hito.organisation.activity;
-import io.swagger.v3.oas.annotations.media.Schema;
 
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;
 import java.util.UUID;
 import org.hito.form.activity.ActivityCodes;

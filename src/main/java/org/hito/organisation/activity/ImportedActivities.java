@@ -23,7 +23,8 @@ import tools.jackson.databind.json.JsonMapper;
 @Component
 public class ImportedActivities implements ImportReversal {
 
-    public record CodeChange(UUID organisation, String name, EconomicActivityCodes before, EconomicActivityCodes after) {}
+    public record CodeChange(
+            UUID organisation, String name, EconomicActivityCodes before, EconomicActivityCodes after) {}
 
     record Replaced(EconomicActivityCodes before, EconomicActivityCodes after) {}
 
@@ -108,6 +109,8 @@ public class ImportedActivities implements ImportReversal {
     public Optional<Link> link(UUID record) {
         return Optional.ofNullable(activities.of(List.of(record)).get(record))
                 .map(it -> new Link(
-                        it.name() + " · " + String.join(", ", EconomicActivityCodes.of(it).all()), "/actors/" + record));
+                        it.name() + " · "
+                                + String.join(", ", EconomicActivityCodes.of(it).all()),
+                        "/actors/" + record));
     }
 }

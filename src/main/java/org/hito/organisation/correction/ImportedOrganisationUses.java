@@ -82,8 +82,9 @@ class ImportedOrganisationUses implements ParticipantUses {
 
     private boolean isInDocument(ImportedParticipant participant) {
         String[] terms = {participant.organisation().toString(), participant.name()};
-        return documents.stream().anyMatch(it -> !it.of(participant.organisation(), terms, new UUID[] {participant.initiative()})
-                .isEmpty());
+        return documents.stream()
+                .anyMatch(it -> !it.of(participant.organisation(), terms, new UUID[] {participant.initiative()})
+                        .isEmpty());
     }
 
     private Stream<OrganisationColumn> columns(Set<String> except) {

@@ -131,8 +131,10 @@ public class BulkEnrolment {
         return organisations.stream()
                 .map(it -> {
                     ParticipantEntry earlier = before.get(it.id());
-                    UUID participant = Objects.requireNonNull(after.get(it.id())).id();
-                    return new ImportItem(ITEM_TYPE, participant, earlier == null ? null : String.valueOf(earlier.joined()));
+                    UUID participant =
+                            Objects.requireNonNull(after.get(it.id())).id();
+                    return new ImportItem(
+                            ITEM_TYPE, participant, earlier == null ? null : String.valueOf(earlier.joined()));
                 })
                 .toList();
     }

@@ -87,7 +87,9 @@ class BulkEnrolmentReversal implements ImportReversal {
             } else {
                 withdraw(participant, last, grounds);
                 if (added.contains(participant.id())) {
-                    jdbc.sql("DELETE FROM actor WHERE id = ?").param(participant.id()).update();
+                    jdbc.sql("DELETE FROM actor WHERE id = ?")
+                            .param(participant.id())
+                            .update();
                 } else if (Boolean.parseBoolean(
                         Objects.requireNonNull(byActor.get(participant.id())).replaced())) {
                     waiting.put(participant.organisation(), participant.chainLink());

@@ -66,7 +66,8 @@ public class ParticipantRegister {
         facts.forEach(reported -> merge(initiative, participantLookup, reported));
     }
 
-    private void join(UUID initiative, ParticipantLookup participantLookup, Collection<ClusterParticipant> participants) {
+    private void join(
+            UUID initiative, ParticipantLookup participantLookup, Collection<ClusterParticipant> participants) {
         if (participants.isEmpty()) {
             return;
         }
@@ -97,7 +98,9 @@ public class ParticipantRegister {
                 UUID id = store.add(initiative, participant.id(), commitment);
                 auditLog.record(entry(initiative, "actor.commitment-recorded", commitment.actor())
                         .with("commitment", id.toString())
-                        .with("organisation", Objects.toString(participantLookup.organisations.get(participant.id()), null))
+                        .with(
+                                "organisation",
+                                Objects.toString(participantLookup.organisations.get(participant.id()), null))
                         .with("kind", commitment.kind().name())
                         .with("description", commitment.description())
                         .with("hours", commitment.hoursPerMonth())
@@ -135,8 +138,8 @@ public class ParticipantRegister {
                 name, it -> merge(initiative, participantLookup, OrganisationFacts.named(it, null))));
         Map<UUID, UUID> ids = store.organisations(initiative);
         Map<String, Part> parts = new HashMap<>();
-        named.forEach(
-                (name, participant) -> parts.put(name, new Part(Objects.requireNonNull(ids.get(participant.id())), participant.kind())));
+        named.forEach((name, participant) ->
+                parts.put(name, new Part(Objects.requireNonNull(ids.get(participant.id())), participant.kind())));
         return parts;
     }
 
@@ -238,7 +241,8 @@ public class ParticipantRegister {
     private ParticipantLookup known(UUID initiative) {
         ParticipantLookup participantLookup = new ParticipantLookup(initiative);
         for (ClusterParticipant it : store.actors(initiative)) {
-            ClusterParticipant namesake = participantLookup.participants.put(ClusterParticipant.normalised(it.name()), it);
+            ClusterParticipant namesake =
+                    participantLookup.participants.put(ClusterParticipant.normalised(it.name()), it);
             if (namesake != null) {
                 // It must still be found by its organisation, or it would be added a second time.
                 participantLookup.participants.put(namesake.id().toString(), namesake);

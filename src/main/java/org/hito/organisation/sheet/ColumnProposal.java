@@ -28,7 +28,10 @@ final class ColumnProposal {
 
     /** @param known the field of each column whose whole heading is known */
     ColumnProposal(
-            Sheet sheet, List<@Nullable String> known, OrganisationSheetLabels sheetLabels, HeadingKeywordMatcher topics) {
+            Sheet sheet,
+            List<@Nullable String> known,
+            OrganisationSheetLabels sheetLabels,
+            HeadingKeywordMatcher topics) {
         this.sheet = sheet;
         this.sheetLabels = sheetLabels;
         this.topics = topics;
@@ -86,7 +89,9 @@ final class ColumnProposal {
         if (about(column, Topic.LEGAL_NAME)) {
             return 0;
         }
-        return sheetLabels.is(heading(column), OrganisationSheetLabels.Hint.ANY_NAME) ? 3 : about(column, Topic.NAME) ? 1 : 2;
+        return sheetLabels.is(heading(column), OrganisationSheetLabels.Hint.ANY_NAME)
+                ? 3
+                : about(column, Topic.NAME) ? 1 : 2;
     }
 
     private boolean isPersonName(int column) {

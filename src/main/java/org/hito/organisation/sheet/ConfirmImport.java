@@ -22,9 +22,9 @@ import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.Target;
 import org.hito.form.FieldError;
-import org.hito.organisation.contact.ImportedConsent;
 import org.hito.organisation.contact.ConsentWay;
 import org.hito.organisation.contact.ContactPurpose;
+import org.hito.organisation.contact.ImportedConsent;
 import org.hito.organisation.correction.ImportedOrganisations;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.OrganisationBatches;
@@ -146,7 +146,8 @@ public class ConfirmImport
         check.validate();
         try (ImportProgress.Task running = progress.begin(file.fileName())) {
             running.expect(file.good());
-            if (!Boolean.TRUE.equals(transaction.execute(status -> confirm(file.id(), input, importedConsent, running)))) {
+            if (!Boolean.TRUE.equals(
+                    transaction.execute(status -> confirm(file.id(), input, importedConsent, running)))) {
                 throw StateConflict.harmless("problem.actor-import-moved");
             }
         }
@@ -177,7 +178,10 @@ public class ConfirmImport
 
     /** Returns false, and marks the lines, if some of them have been registered since the preview. */
     private boolean confirm(
-            UUID id, ImportConfirmationRequest input, @Nullable ImportedConsent importedConsent, ImportProgress.Task running) {
+            UUID id,
+            ImportConfirmationRequest input,
+            @Nullable ImportedConsent importedConsent,
+            ImportProgress.Task running) {
         register.lock();
         table.lock(id);
         OrganisationImport file = imports.get(id);

@@ -50,7 +50,8 @@ class CorrectionFinder {
             if (before == null || byName != null && !byName.id().equals(before.id()) || !seen.add(before.id())) {
                 continue;
             }
-            OrganisationRowCorrection organisationRowCorrection = new OrganisationRowCorrection(before.id(), Objects.requireNonNull(line.facts()), kindGiven);
+            OrganisationRowCorrection organisationRowCorrection =
+                    new OrganisationRowCorrection(before.id(), Objects.requireNonNull(line.facts()), kindGiven);
             if (!organisationRowCorrection.of(before, column -> true).equals(before)) {
                 found.lines().put(line.number(), organisationRowCorrection);
             } else if (byNumber != null) {

@@ -28,7 +28,8 @@ final class FormListImportSchema implements ImportSchema {
         this.sheetLabels = sheetLabels;
         List<FormField> fields = FormField.flatten(list.children());
         List<String> keys = fields.stream().map(FormField::key).toList();
-        Vocabulary<String> headings = sheetLabels.columns()
+        Vocabulary<String> headings = sheetLabels
+                .columns()
                 .map(it -> it == Column.CHAIN_LINKS ? CHAIN_LINK : it.field())
                 .map(it -> keys.contains(it) ? it : null);
         fields.forEach(it -> headings.add(it.key(), List.of(it.label())));

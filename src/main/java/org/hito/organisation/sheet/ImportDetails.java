@@ -36,7 +36,8 @@ public class ImportDetails {
     public record ContactRow(int line, String name, String mail) {}
 
     /** Stored activity codes that the file replaces. */
-    public record ReplacedCodes(int line, UUID organisation, String name, EconomicActivityCodes before, EconomicActivityCodes after) {}
+    public record ReplacedCodes(
+            int line, UUID organisation, String name, EconomicActivityCodes before, EconomicActivityCodes after) {}
 
     private final ImportDetailTable details;
     private final ImportedActivities activities;
@@ -45,7 +46,11 @@ public class ImportDetails {
     private final People people;
 
     ImportDetails(
-            ImportDetailTable details, ImportedActivities activities, ImportedContacts contacts, Team team, People people) {
+            ImportDetailTable details,
+            ImportedActivities activities,
+            ImportedContacts contacts,
+            Team team,
+            People people) {
         this.details = details;
         this.activities = activities;
         this.contacts = contacts;
@@ -97,7 +102,9 @@ public class ImportDetails {
 
     /** Call it once the organisations are registered. */
     void setCodes(OrganisationImport file, Consumer<List<ImportItem>> items) {
-        for (List<ImportDetailTable.Row> rows = details.withCodes(file.id(), 0); !rows.isEmpty(); rows = next(file, rows)) {
+        for (List<ImportDetailTable.Row> rows = details.withCodes(file.id(), 0);
+                !rows.isEmpty();
+                rows = next(file, rows)) {
             items.accept(activities.set(codes(rows)));
         }
     }

@@ -65,7 +65,9 @@ public class ImportErrorWorkbook {
                     row(
                             page,
                             row,
-                            IntStream.range(0, errorColumn).mapToObj(line::multiline).toList());
+                            IntStream.range(0, errorColumn)
+                                    .mapToObj(line::multiline)
+                                    .toList());
                     mark(page, row, read, found.errors());
                     page.inlineString(row, errorColumn, instructions(read, found.errors(), locale));
                 }

@@ -27,7 +27,9 @@ public record OrganisationRowCorrection(UUID organisation, RegisterActorForm tol
                 taken.test(Column.TAX_ID) && before.taxId() == null ? imported.taxId() : before.taxId(),
                 taken.test(Column.KIND) && (kindTold || before.kind() == null) ? imported.kind() : before.kind(),
                 taken.test(Column.SIZE) && imported.size() != null ? imported.size() : before.size(),
-                taken.test(Column.CHAIN_LINKS) ? links(before.chainLinks(), imported.chainLinks()) : before.chainLinks(),
+                taken.test(Column.CHAIN_LINKS)
+                        ? links(before.chainLinks(), imported.chainLinks())
+                        : before.chainLinks(),
                 taken.test(Column.ANCHOR) && told.anchor() != null ? told.anchor() : before.anchor(),
                 taken.test(Column.CONSTITUTED) && told.constituted() != null
                         ? told.constituted()

@@ -41,7 +41,11 @@ final class OrganisationRowValidator {
     private final OrganisationSheetLabels sheetLabels;
     private final JsonMapper json;
 
-    OrganisationRowValidator(FormSchema schema, OrganisationSheetColumns organisationSheetColumns, OrganisationSheetLabels sheetLabels, JsonMapper json) {
+    OrganisationRowValidator(
+            FormSchema schema,
+            OrganisationSheetColumns organisationSheetColumns,
+            OrganisationSheetLabels sheetLabels,
+            JsonMapper json) {
         this.schema = schema;
         this.organisationSheetColumns = organisationSheetColumns;
         this.sheetLabels = sheetLabels;
@@ -77,7 +81,9 @@ final class OrganisationRowValidator {
     boolean ignoresFirmData(Sheet.Line line) {
         return !sheetLabels.kind(organisationSheetColumns.of(line, Column.KIND)).equals(ActorKind.FIRM.name())
                 && (!organisationSheetColumns.of(line, Column.SIZE).isEmpty()
-                        || !organisationSheetColumns.of(line, Column.CHAIN_LINKS).isEmpty()
+                        || !organisationSheetColumns
+                                .of(line, Column.CHAIN_LINKS)
+                                .isEmpty()
                         || Boolean.TRUE.equals(organisationSheetColumns.answer(line, Column.ANCHOR)));
     }
 
@@ -85,7 +91,8 @@ final class OrganisationRowValidator {
     private List<FieldError> cellErrors(Sheet.Line line) {
         return Arrays.stream(Column.values())
                 .filter(it -> CellError.is(organisationSheetColumns.of(line, it)))
-                .map(it -> new FieldError(it.field(), "type", Map.of("kind", "cell", "limit", organisationSheetColumns.of(line, it))))
+                .map(it -> new FieldError(
+                        it.field(), "type", Map.of("kind", "cell", "limit", organisationSheetColumns.of(line, it))))
                 .collect(Collectors.toCollection(ArrayList::new));
     }
 

@@ -52,7 +52,8 @@ public class OrganisationRowsReader {
 
     /** Skips the organisations that are among the existing rows. */
     public GridRows.Imported read(FormField list, JsonNode existing, UploadedFile file) {
-        Mapping mapping = Mapping.of(new FormListImportSchema(list, sheetLabels), List.of(file.open(reader)), Answers.NONE);
+        Mapping mapping =
+                Mapping.of(new FormListImportSchema(list, sheetLabels), List.of(file.open(reader)), Answers.NONE);
         mapping.requireValid(messages);
         List<FormField> fields = FormField.flatten(list.children());
         boolean asksKind = fields.stream().anyMatch(it -> it.key().equals(KIND));
@@ -122,7 +123,8 @@ public class OrganisationRowsReader {
 
     /** The option with this code or label, or else the only one whose label contains these words. */
     private Optional<String> option(FormField field, String cell) {
-        List<String> codes = List.of(sheetLabels.kind(cell), sheetLabels.size(cell), String.join(",", sheetLabels.links(cell)));
+        List<String> codes =
+                List.of(sheetLabels.kind(cell), sheetLabels.size(cell), String.join(",", sheetLabels.links(cell)));
         String typed = NameNormaliser.of(cell);
         List<FormOption> partial = field.options().stream()
                 .filter(it -> (" " + NameNormaliser.of(it.label()) + " ").contains(" " + typed + " "))

@@ -98,7 +98,8 @@ class ReadOrganisationFile {
     /** Replaces the user's previous preview, unless that was confirmed. A preview of the same upload passes on its enrolment. */
     OrganisationImport read(Upload upload, ImportProgress.Task progress) {
         MappedSheet mapped = upload.mapping().sheet();
-        OrganisationSheetColumns organisationSheetColumns = OrganisationSheetColumns.of(mapped, proposals.taxIds(mapped));
+        OrganisationSheetColumns organisationSheetColumns =
+                OrganisationSheetColumns.of(mapped, proposals.taxIds(mapped));
         UUID person = people.current().id();
         UUID id = UUID.randomUUID();
         EnrolmentChoice enrolment = table.last(person)
@@ -172,11 +173,20 @@ class ReadOrganisationFile {
             this.id = id;
             this.upload = upload;
             check = new OrganisationRowValidator(
-                    commands.form(RegisterOrganisation.class, null).schema(), organisationSheetColumns, sheetLabels, json);
+                    commands.form(RegisterOrganisation.class, null).schema(),
+                    organisationSheetColumns,
+                    sheetLabels,
+                    json);
             activities = new ActivityCells(organisationSheetColumns.mapped());
             persons = new ContactCells(organisationSheetColumns.mapped(), contacts.personFields(), topics);
             comparison = new RowComparison(
-                    id, organisationSheetColumns, check, known, corrections, new DuplicateLineFinder(register), persons.present());
+                    id,
+                    organisationSheetColumns,
+                    check,
+                    known,
+                    corrections,
+                    new DuplicateLineFinder(register),
+                    persons.present());
         }
 
         void store(List<Sheet.Line> rows) {

@@ -137,7 +137,9 @@ public class RegisterExport {
             case KIND -> sheetLabels.word(it.kind(), locale);
             case SIZE -> sheetLabels.word(it.size(), locale);
             case CHAIN_LINKS ->
-                it.chainLinks().stream().map(link -> sheetLabels.word(link, locale)).collect(Collectors.joining("; "));
+                it.chainLinks().stream()
+                        .map(link -> sheetLabels.word(link, locale))
+                        .collect(Collectors.joining("; "));
             case ANCHOR -> it.anchor() ? sheetLabels.word(true, locale) : "";
             case CONSTITUTED -> sheetLabels.word(it.constituted(), locale);
             case MUNICIPALITY -> it.municipality() == null ? "" : it.municipality();

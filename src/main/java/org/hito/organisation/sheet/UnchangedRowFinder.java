@@ -32,8 +32,8 @@ class UnchangedRowFinder {
 
     /** The organisation of each such row, by its number. */
     Map<Integer, UUID> of(List<Sheet.Line> lines, OrganisationSheetColumns organisationSheetColumns) {
-        Map<String, List<Sheet.Line>> byName =
-                lines.stream().collect(Collectors.groupingBy(it -> NameNormaliser.of(organisationSheetColumns.of(it, Column.NAME))));
+        Map<String, List<Sheet.Line>> byName = lines.stream()
+                .collect(Collectors.groupingBy(it -> NameNormaliser.of(organisationSheetColumns.of(it, Column.NAME))));
         Map<Integer, UUID> found = new HashMap<>();
         for (Organisation known : register.namedIncludingMerged(byName.keySet())) {
             byName.getOrDefault(NameNormaliser.of(known.name()), List.of()).stream()
@@ -46,8 +46,11 @@ class UnchangedRowFinder {
     }
 
     /** An empty cell agrees with anything, except that a namesake without the registered tax id may be another organisation. */
-    private boolean agrees(Sheet.Line line, OrganisationSheetColumns organisationSheetColumns, Column column, Organisation known) {
-        String cell = column == Column.TAX_ID ? organisationSheetColumns.taxIds().of(line) : organisationSheetColumns.of(line, column);
+    private boolean agrees(
+            Sheet.Line line, OrganisationSheetColumns organisationSheetColumns, Column column, Organisation known) {
+        String cell = column == Column.TAX_ID
+                ? organisationSheetColumns.taxIds().of(line)
+                : organisationSheetColumns.of(line, column);
         if (cell.isEmpty()) {
             return column != Column.TAX_ID || known.taxId() == null;
         }
@@ -56,10 +59,15 @@ class UnchangedRowFinder {
             case TAX_ID -> sameTaxId(cell, known.taxId());
             case KIND -> known.kind() != null && known.kind().name().equals(sheetLabels.kind(cell));
             case SIZE -> known.size() != null && known.size().name().equals(sheetLabels.size(cell));
-            case CHAIN_LINKS -> sameLinks(sheetLabels.links(cell), organisationSheetColumns.mapped().heading(column.name()), known);
+            case CHAIN_LINKS ->
+                sameLinks(
+                        sheetLabels.links(cell),
+                        organisationSheetColumns.mapped().heading(column.name()),
+                        known);
             case ANCHOR -> Objects.equals(known.anchor(), organisationSheetColumns.answer(line, column));
             case CONSTITUTED ->
-                known.constituted() != null && known.constituted().equals(organisationSheetColumns.answer(line, column));
+                known.constituted() != null
+                        && known.constituted().equals(organisationSheetColumns.answer(line, column));
             case MUNICIPALITY ->
                 known.municipality() != null && letters(known.municipality()).equals(letters(cell));
         };

@@ -120,7 +120,8 @@ public final class TakeBackup {
     }
 
     private static String reason(Exception failure) {
-        String message = String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
+        String message =
+                String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
         return failure instanceof IOException && !message.contains(" ")
                 ? failure.getClass().getSimpleName() + " " + message
                 : message;

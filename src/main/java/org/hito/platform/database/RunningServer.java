@@ -42,7 +42,11 @@ record RunningServer(PostgresServer server, EmbeddedDatabasePasswords passwords,
 
     /** Runs a server for the duration of the work. */
     static void during(
-            PostgresPrograms programs, Path folder, Map<String, String> settings, EmbeddedDatabasePasswords passwords, Work work)
+            PostgresPrograms programs,
+            Path folder,
+            Map<String, String> settings,
+            EmbeddedDatabasePasswords passwords,
+            Work work)
             throws IOException, SQLException {
         Files.createDirectories(folder, DataFolder.ownerOnly("rwx------"));
         RunningServer running = start(programs, folder, settings, passwords);

@@ -40,7 +40,9 @@ class BodyLimit {
         if (contentLength > bytes && type.startsWith(MediaType.APPLICATION_FORM_URLENCODED_VALUE)) {
             throw tooLarge();
         }
-        return contentLength >= 0 && contentLength <= bytes ? request : new LimitedRequest(request, contentLength > bytes ? 0 : bytes);
+        return contentLength >= 0 && contentLength <= bytes
+                ? request
+                : new LimitedRequest(request, contentLength > bytes ? 0 : bytes);
     }
 
     private TooLarge tooLarge() {

@@ -53,7 +53,8 @@ public class GateFindings {
             projectTexts.unmet(found).forEach(it -> lines.add("• " + it));
             project.stops().forEach(it -> lines.add("• " + projectTexts.text("project.findings.stop", it.text())));
             lines.add(projectTexts.text("project.findings.score", found.score()));
-            projectTexts.criteria(found)
+            projectTexts
+                    .criteria(found)
                     .forEach(it -> lines.add("• "
                             + projectTexts.text(
                                     "project.findings.part", it.criterion(), it.rating(), it.points(), it.weight())));
@@ -68,8 +69,8 @@ public class GateFindings {
             lines.add(projectTexts.text("project.findings.baselines"));
             baselines
                     .of(project)
-                    .forEach(it -> lines.add(
-                            "• " + projectTexts.text("project.findings.baseline", it.indicator(), it.value(), it.source())));
+                    .forEach(it -> lines.add("• "
+                            + projectTexts.text("project.findings.baseline", it.indicator(), it.value(), it.source())));
             consultations.ofProject(id).stream().limit(1).forEach(it -> lines.addAll(advice(it)));
         }
         lines.add(projectTexts.text(

@@ -50,7 +50,8 @@ public class ProjectSheetText implements TitleTemplates {
 
     @Override
     public List<String> lines(Locale language) {
-        return projectTexts.lines(language, "project.item.bottleneck", "project.item.money", "project.item.contribution");
+        return projectTexts.lines(
+                language, "project.item.bottleneck", "project.item.money", "project.item.contribution");
     }
 
     public String sheetName(ProjectSheetDraft draft) {

@@ -57,7 +57,8 @@ class ConsultAdvisersOnProject {
             return Optional.empty();
         }
         Instant now = clock.instant();
-        ProjectSheetDraft draft = ProjectSheetDraft.of(project, sheets.of(project.id()).size() + 1, content.of(project));
+        ProjectSheetDraft draft =
+                ProjectSheetDraft.of(project, sheets.of(project.id()).size() + 1, content.of(project));
         Optional<UUID> request = askAdvisers.execute(new AdviceQuestion(
                 body,
                 initiative.id(),

@@ -15,7 +15,8 @@ import org.springframework.stereotype.Component;
 @Order(60)
 class MacroProjectThresholdSetting extends NumberSetting {
 
-    MacroProjectThresholdSetting(CommunityProfile profile, @Value("${hito.projects.macro-amount:1000000000}") BigDecimal configured) {
+    MacroProjectThresholdSetting(
+            CommunityProfile profile, @Value("${hito.projects.macro-amount:1000000000}") BigDecimal configured) {
         super(profile, "MACRO_AMOUNT", configured.longValue(), 1, 1_000_000_000_000_000L);
     }
 }

@@ -1,6 +1,6 @@
 package org.hito.project.register;
-import io.swagger.v3.oas.annotations.media.Schema;
 
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.UUID;
 import org.springframework.data.relational.core.mapping.Table;
 

@@ -61,7 +61,8 @@ public class PageVersions {
         return people.current().has(Role.ADMINISTRATOR)
                 ? table.of(initiative).stream()
                         .filter(it -> it.status() == VersionStatus.PUBLISHED
-                                || it.status() == VersionStatus.TO_APPROVE && publicPageApprovers.includesCurrentUser(it))
+                                || it.status() == VersionStatus.TO_APPROVE
+                                        && publicPageApprovers.includesCurrentUser(it))
                         .toList()
                 : List.of();
     }

@@ -43,7 +43,8 @@ import tools.jackson.databind.node.ObjectNode;
         operation = "version_prepare",
         status = HttpStatus.CREATED)
 @CommandForm(title = "publication.prepare", lead = "publication.prepare.lead")
-public class PreparePublicPage implements FormCommand<Initiative, PageVersion>, SubjectLoader<Initiative>, Edit<Initiative> {
+public class PreparePublicPage
+        implements FormCommand<Initiative, PageVersion>, SubjectLoader<Initiative>, Edit<Initiative> {
 
     private final Initiatives initiatives;
     private final InitiativeAccess access;

@@ -36,7 +36,8 @@ final class ExtractColumns {
 
     private void choose(ExtractColumn field, List<ExtractColumnCandidate> all, Answers answers) {
         ExtractColumnCandidate first = all.get(0);
-        List<ExtractColumnCandidate> distinct = all.stream().filter(ExtractColumnCandidate::differs).toList();
+        List<ExtractColumnCandidate> distinct =
+                all.stream().filter(ExtractColumnCandidate::differs).toList();
         List<ExtractColumnCandidate> completing = distinct.stream()
                 .filter(it -> first.hasValues() && !it.equals(first) && it.completes())
                 .toList();
@@ -65,7 +66,8 @@ final class ExtractColumns {
                 .orElseThrow(() -> Answers.invalid(key, letter, all.stream().map(ExtractColumnCandidate::letter)));
     }
 
-    private static Question question(ExtractColumn field, List<ExtractColumnCandidate> rivals, @Nullable String answer) {
+    private static Question question(
+            ExtractColumn field, List<ExtractColumnCandidate> rivals, @Nullable String answer) {
         Message label = Message.of("base.field." + field.name());
         String names = rivals.stream().map(ExtractColumnCandidate::name).collect(Collectors.joining(", "));
         return new Question(
@@ -83,7 +85,9 @@ final class ExtractColumns {
                                         label,
                                         rivals.get(0).name(),
                                         names))
-                        .inColumns(rivals.stream().map(ExtractColumnCandidate::index).toList()));
+                        .inColumns(rivals.stream()
+                                .map(ExtractColumnCandidate::index)
+                                .toList()));
     }
 
     Optional<ExtractColumnCandidate> find(ExtractColumn field) {

@@ -36,7 +36,8 @@ final class ExtractHeadings {
         IntStream.range(0, row.width())
                 .mapToObj(it -> recognise(it, ExtractColumnCandidate.shorten(row.cell(it))))
                 .flatMap(Optional::stream)
-                .sorted(Comparator.comparing(ExtractColumnCandidate::guessed).thenComparing(ExtractColumnCandidate::kind))
+                .sorted(Comparator.comparing(ExtractColumnCandidate::guessed)
+                        .thenComparing(ExtractColumnCandidate::kind))
                 .forEach(column -> {
                     List<ExtractColumnCandidate> same =
                             found.computeIfAbsent(column.kind().field(), it -> new ArrayList<>());

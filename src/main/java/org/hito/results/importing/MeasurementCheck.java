@@ -78,7 +78,8 @@ class MeasurementCheck {
         if (values.stream().anyMatch(it -> it.firm() != null)) {
             table.values().stream()
                     .filter(it -> !it.cell().isOfFirm())
-                    .forEach(it -> measurementImportWarnings.add(MeasurementImportWarnings.Kind.WITHOUT_FIRM, it.row()));
+                    .forEach(
+                            it -> measurementImportWarnings.add(MeasurementImportWarnings.Kind.WITHOUT_FIRM, it.row()));
         }
         return new MeasurementPreview(
                 mapping,

@@ -104,7 +104,8 @@ public class MeasurementImporter implements Importer {
         MeasurementPreview preview = withinLimit(initiative, mapping);
         if (preview.values().isEmpty()) {
             checks.reject(
-                    RecordMeasurementLines.NAME, List.of(new FieldError("lines", "required", Map.of("kind", "measurements"))));
+                    RecordMeasurementLines.NAME,
+                    List.of(new FieldError("lines", "required", Map.of("kind", "measurements"))));
         }
         return preview;
     }

@@ -23,8 +23,8 @@ public record MeasurementTextImport(Initiative initiative, Answers answers, Stri
 
     @Component
     static class Loader implements SubjectLoader<MeasurementTextImport> {
-        private static final List<String> PARAMETERS =
-                List.of(RecordMeasurementLines.class.getAnnotation(CommandRoute.class).query());
+        private static final List<String> PARAMETERS = List.of(
+                RecordMeasurementLines.class.getAnnotation(CommandRoute.class).query());
 
         private final InitiativeLoader initiatives;
 

@@ -45,7 +45,8 @@ public final class ParsedMeasurementSheet {
         SeriesChoice series = new SeriesChoice(cells, indicators, mapped.answers());
         questions.addAll(series.questions());
         questions.addAll(mapped.dateQuestions(dateColumns, dates));
-        SplitNumbers.rows(mapped).forEach(it -> measurementImportWarnings.add(MeasurementImportWarnings.Kind.SPLIT_NUMBER, it));
+        SplitNumbers.rows(mapped)
+                .forEach(it -> measurementImportWarnings.add(MeasurementImportWarnings.Kind.SPLIT_NUMBER, it));
         Map<Cell, Reading<DateRange>> days = new HashMap<>();
         Function<Cell, Reading<DateRange>> periods = it -> days.computeIfAbsent(it, dates::read);
         boolean inherits = cells.stream().anyMatch(it -> it.period().copy());

@@ -30,7 +30,9 @@ import org.springframework.context.MessageSource;
         query = {"decimal", "dateOrder", "periodKind", "indicator", "series", "valueColumn"},
         operation = "indicator_lines",
         customPage = true)
-public class RecordMeasurementLines implements InputCommand<MeasurementTextImport, RecordMeasurementLines.RecordLinesRequest, RecordMeasurementLines.Recorded> {
+public class RecordMeasurementLines
+        implements InputCommand<
+                MeasurementTextImport, RecordMeasurementLines.RecordLinesRequest, RecordMeasurementLines.Recorded> {
     static final String NAME = "record-lines";
 
     /**

@@ -35,7 +35,9 @@ import org.springframework.context.MessageSource;
         customPage = true)
 public class RecordValidMeasurementLines
         implements InputCommand<
-                MeasurementTextImport, RecordValidMeasurementLines.RecordValidLinesRequest, RecordValidMeasurementLines.PartialImportResult> {
+                MeasurementTextImport,
+                RecordValidMeasurementLines.RecordValidLinesRequest,
+                RecordValidMeasurementLines.PartialImportResult> {
 
     /** @param others unknown keys */
     @Schema(name = "SentText")

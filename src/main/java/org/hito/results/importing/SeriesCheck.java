@@ -50,7 +50,10 @@ final class SeriesCheck {
                 : UsualRange.around(amounts(series));
     }
 
-    static List<CheckedValue> of(List<CheckedValue> values, Map<UUID, List<Measurement>> stored, MeasurementImportWarnings measurementImportWarnings) {
+    static List<CheckedValue> of(
+            List<CheckedValue> values,
+            Map<UUID, List<Measurement>> stored,
+            MeasurementImportWarnings measurementImportWarnings) {
         Map<SeriesKey, SeriesCheck> checks = values.stream()
                 .filter(it -> !it.invalid())
                 .collect(Collectors.groupingBy(

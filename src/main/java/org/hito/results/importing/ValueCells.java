@@ -239,7 +239,8 @@ final class ValueCells {
             if (cells.get(i).blank()) {
                 cells.set(i, cells.get(i - 1).asCopy());
                 measurementImportWarnings.add(
-                        MeasurementImportWarnings.Kind.FILLED_DOWN, mapped.sheet().lines().get(i).number());
+                        MeasurementImportWarnings.Kind.FILLED_DOWN,
+                        mapped.sheet().lines().get(i).number());
             }
         }
         return cells;

@@ -40,13 +40,15 @@ class IndicatorHandover {
     }
 
     private void reassign(UUID initiative, @Nullable UUID preferred) {
-        successorFinder.in(initiative, preferred, role -> role != TeamRole.SECRETARY).ifPresent(handover -> {
-            for (Indicator indicator : table.of(List.of(initiative))) {
-                if (!handover.remaining().contains(indicator.responsible())) {
-                    table.reassign(indicator.id(), handover.person());
-                    auditLog.reassigned(indicator, handover.person());
-                }
-            }
-        });
+        successorFinder
+                .in(initiative, preferred, role -> role != TeamRole.SECRETARY)
+                .ifPresent(handover -> {
+                    for (Indicator indicator : table.of(List.of(initiative))) {
+                        if (!handover.remaining().contains(indicator.responsible())) {
+                            table.reassign(indicator.id(), handover.person());
+                            auditLog.reassigned(indicator, handover.person());
+                        }
+                    }
+                });
     }
 }

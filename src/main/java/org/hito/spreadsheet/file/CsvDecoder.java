@@ -56,7 +56,8 @@ final class CsvDecoder {
             text.transferTo(Writer.nullWriter());
             return new CsvDecoder(content, unicode.charset());
         } catch (CharacterCodingException notUnicode) {
-            return new CsvDecoder(content, oldCharset(content).orElseThrow(() -> new BadInput("problem.sheet-letters")));
+            return new CsvDecoder(
+                    content, oldCharset(content).orElseThrow(() -> new BadInput("problem.sheet-letters")));
         }
     }
 

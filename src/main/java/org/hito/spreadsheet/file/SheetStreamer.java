@@ -80,7 +80,8 @@ public class SheetStreamer {
         try (Reader text = new InputStreamReader(file.getInputStream(), charset)) {
             long skipped = text.skip((long) marked.length() - start.length());
             CellSink sink = rows.sheet(
-                    false, utf16 ? UnaryOperator.identity() : CsvDecoder.cellDecoder(firstBytes(file, ENCODING_SAMPLE)));
+                    false,
+                    utf16 ? UnaryOperator.identity() : CsvDecoder.cellDecoder(firstBytes(file, ENCODING_SAMPLE)));
             CsvParser.stream(text, (utf16 ? size / 2 : size) - skipped, sink);
         }
         return true;

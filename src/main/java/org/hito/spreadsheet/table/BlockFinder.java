@@ -11,8 +11,8 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.form.typed.DateOrder;
-import org.hito.form.typed.PeriodKind;
 import org.hito.form.typed.DayParser;
+import org.hito.form.typed.PeriodKind;
 import org.hito.spreadsheet.table.Sheet.Line;
 
 /** Divides a sheet where its headings start again, or else at its subtitles. */

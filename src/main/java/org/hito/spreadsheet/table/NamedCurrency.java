@@ -22,8 +22,9 @@ public enum NamedCurrency {
 
     /** Null unless the text names exactly one. */
     public static @Nullable NamedCurrency in(String text) {
-        List<NamedCurrency> found =
-                Stream.of(values()).filter(it -> it.pattern.matcher(text).find()).toList();
+        List<NamedCurrency> found = Stream.of(values())
+                .filter(it -> it.pattern.matcher(text).find())
+                .toList();
         return found.size() == 1 ? found.get(0) : null;
     }
 }

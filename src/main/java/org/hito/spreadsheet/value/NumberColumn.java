@@ -108,7 +108,10 @@ public final class NumberColumn {
         return value == null || value.scale() <= DECIMALS
                 ? exact
                 : new Reading<>(
-                        TypedNumberParser.plain(value.setScale(DECIMALS, RoundingMode.HALF_UP)), null, true, exact.marked());
+                        TypedNumberParser.plain(value.setScale(DECIMALS, RoundingMode.HALF_UP)),
+                        null,
+                        true,
+                        exact.marked());
     }
 
     private Reading<BigDecimal> inUnit(Cell cell, String unit) {
@@ -145,7 +148,8 @@ public final class NumberColumn {
         }
         return text.powerOfTen(unit)
                 .map(it -> Reading.of(
-                        TypedNumberParser.plain(value.get().scaleByPowerOfTen(it)), FootnoteMarks.isMarked(cell.text())))
+                        TypedNumberParser.plain(value.get().scaleByPowerOfTen(it)),
+                        FootnoteMarks.isMarked(cell.text())))
                 .orElseGet(() -> Reading.unread(cell, ValueError.OTHER_UNIT));
     }
 

@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.hito.form.typed.DecimalSign;
 import org.hito.form.typed.FootnoteMarks;
-import org.hito.form.typed.TypedNumberParser;
 import org.hito.form.typed.QuantityParser;
+import org.hito.form.typed.TypedNumberParser;
 import org.jspecify.annotations.Nullable;
 
 /** The text of a cell, split into the digits of a number and the sign, exponent and unit around them. */

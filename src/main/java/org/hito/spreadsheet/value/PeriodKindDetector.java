@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.hito.form.typed.DateOrder;
 import org.hito.form.typed.DateRange;
-import org.hito.form.typed.PeriodKind;
 import org.hito.form.typed.DayParser;
+import org.hito.form.typed.PeriodKind;
 import org.hito.form.typed.PeriodParser;
 import org.jspecify.annotations.Nullable;
 
@@ -31,9 +31,9 @@ final class PeriodKindDetector {
     private final List<String> periods;
 
     PeriodKindDetector(List<String> texts) {
-        texts.forEach(
-                text -> PeriodParser.numeral(text).ifPresent(it -> numbered.computeIfAbsent(it, key -> new ArrayList<>())
-                        .add(text)));
+        texts.forEach(text -> PeriodParser.numeral(text)
+                .ifPresent(it ->
+                        numbered.computeIfAbsent(it, key -> new ArrayList<>()).add(text)));
         periods = numbered.values().stream().flatMap(List::stream).toList();
     }
 

@@ -11,10 +11,10 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.hito.finance.statement.StatementAccount;
-import org.hito.finance.statement.StatementLine;
 import org.hito.finance.statement.LineKind;
+import org.hito.finance.statement.StatementAccount;
 import org.hito.finance.statement.StatementDifference;
+import org.hito.finance.statement.StatementLine;
 import org.hito.finance.statement.StatementTotal;
 import org.hito.statement.export.StatementTable.Cell;
 import org.hito.statement.export.StatementTable.Link;
@@ -186,11 +186,13 @@ final class StatementSections {
         return lines(name, it -> it.parent().inKind() == null && it.child().kind() == kind);
     }
 
-    private TableBuilder<Nested<StatementAccount, StatementLine>> lines(String name, Predicate<Nested<StatementAccount, StatementLine>> filter) {
-        List<Nested<StatementAccount, StatementLine>> rows = nested(statement.contributions(), StatementAccount::lines).stream()
-                .filter(filter)
-                .sorted(Comparator.comparing(it -> it.child().day()))
-                .toList();
+    private TableBuilder<Nested<StatementAccount, StatementLine>> lines(
+            String name, Predicate<Nested<StatementAccount, StatementLine>> filter) {
+        List<Nested<StatementAccount, StatementLine>> rows =
+                nested(statement.contributions(), StatementAccount::lines).stream()
+                        .filter(filter)
+                        .sorted(Comparator.comparing(it -> it.child().day()))
+                        .toList();
         return text.table(name, rows)
                 .column("date", it -> it.child().day())
                 .column("contribution", it -> number(it.parent()))
@@ -206,14 +208,16 @@ final class StatementSections {
                         text.day(statementLine.entry().day()));
     }
 
-    private TableBuilder<Nested<StatementAccount, StatementLine>> withReferences(TableBuilder<Nested<StatementAccount, StatementLine>> lines) {
+    private TableBuilder<Nested<StatementAccount, StatementLine>> withReferences(
+            TableBuilder<Nested<StatementAccount, StatementLine>> lines) {
         return withEvidence(lines.column("payee", it -> it.child().entry().payee())
                 .column("contract", it -> it.child().entry().contractNumber())
                 .column("invoice", it -> it.child().entry().invoiceNumber())
                 .column("budget-line", it -> it.child().entry().budgetLine()));
     }
 
-    private TableBuilder<Nested<StatementAccount, StatementLine>> withEvidence(TableBuilder<Nested<StatementAccount, StatementLine>> lines) {
+    private TableBuilder<Nested<StatementAccount, StatementLine>> withEvidence(
+            TableBuilder<Nested<StatementAccount, StatementLine>> lines) {
         return lines.column("evidence", it -> evidence(it.child().entry().evidence()))
                 .column("currency", it -> it.parent().currency());
     }
@@ -255,7 +259,8 @@ final class StatementSections {
     }
 
     private Cell number(StatementAccount statementAccount) {
-        return link(Objects.requireNonNull(labels.get(statementAccount.id())), "/contributions/" + statementAccount.id());
+        return link(
+                Objects.requireNonNull(labels.get(statementAccount.id())), "/contributions/" + statementAccount.id());
     }
 
     private Cell evidence(List<String> ids) {

@@ -11,10 +11,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.finance.allocation.AvailableCashRule;
 import org.hito.finance.statement.StatementAccount;
+import org.hito.finance.statement.StatementDifferences;
 import org.hito.finance.statement.StatementLedger;
 import org.hito.finance.statement.StatementLedger.Pledge;
 import org.hito.finance.statement.StatementQueries;
-import org.hito.finance.statement.StatementDifferences;
 import org.hito.finance.statement.StatementScope;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.organisation.register.ActorKind;
@@ -147,7 +147,8 @@ public class FunderStatements {
 
     private static Stream<String> evidence(StatementAccount statementAccount) {
         return Stream.concat(
-                statementAccount.evidence().stream(), statementAccount.lines().stream().flatMap(it -> it.entry().evidence().stream()));
+                statementAccount.evidence().stream(),
+                statementAccount.lines().stream().flatMap(it -> it.entry().evidence().stream()));
     }
 
     private static <T> Set<UUID> ids(List<T> rows, Function<T, @Nullable UUID> id) {

@@ -8,10 +8,10 @@ import java.util.function.Predicate;
 import org.hito.annulment.Annulments;
 import org.hito.audit.AuditedValue;
 import org.hito.audit.HistoryEntry;
+import org.hito.finance.statement.LineKind;
 import org.hito.finance.statement.StatementAccount;
 import org.hito.finance.statement.StatementEntry;
 import org.hito.finance.statement.StatementLine;
-import org.hito.finance.statement.LineKind;
 import org.hito.statement.funder.FunderStatement;
 import org.jspecify.annotations.Nullable;
 

@@ -52,7 +52,9 @@ public class StatementProofs {
                         json.writeValueAsBytes(statement),
                         "statement.pdf",
                         files.pdf(statement, scope))),
-                statement.contributions().stream().map(StatementAccount::initiative).toList(),
+                statement.contributions().stream()
+                        .map(StatementAccount::initiative)
+                        .toList(),
                 funderAuditFilter::includes,
                 FunderAuditFilter.COMPARISONS,
                 funderAuditFilter::dependsOn,

@@ -169,7 +169,8 @@ final class CatchUpPlan {
             }
             Set<String> done = notRepeated(loop).map(FlowNode::getId).collect(Collectors.toSet());
             add(
-                    new MigrationReplay(loop.getTarget(), done, List.of(), it -> !graph.leadsTo(it, loop.getSource()), facts),
+                    new MigrationReplay(
+                            loop.getTarget(), done, List.of(), it -> !graph.leadsTo(it, loop.getSource()), facts),
                     it -> true);
             return true;
         }

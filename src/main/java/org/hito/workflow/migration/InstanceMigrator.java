@@ -219,7 +219,8 @@ class InstanceMigrator {
         }
 
         /** @param required the tasks that cannot be waived */
-        private void planCatchUp(MigrationReplay path, Set<FlowNode> required, List<String> open, List<FlowNode> positions) {
+        private void planCatchUp(
+                MigrationReplay path, Set<FlowNode> required, List<String> open, List<FlowNode> positions) {
             MigrationReplay.Facts facts = state.facts(instance.id(), instance.latest());
             CatchUpPlan complete = new CatchUpPlan(target, facts, List.of());
             complete.add(path, it -> true);

@@ -58,7 +58,8 @@ final class MigrationReplay {
      * @param taken the flows that it took, in the model that it has followed
      * @param stop the elements before which the path ends
      */
-    MigrationReplay(FlowNode from, Set<String> known, Collection<SequenceFlow> taken, Predicate<FlowNode> stop, Facts facts) {
+    MigrationReplay(
+            FlowNode from, Set<String> known, Collection<SequenceFlow> taken, Predicate<FlowNode> stop, Facts facts) {
         this.known = Set.copyOf(known);
         this.flowChooser = new FlowChooser(taken, facts);
         this.stop = stop;

@@ -64,7 +64,8 @@ final class YearRules {
         if (beforeVote || later.contains(PLAN) || !later.contains(REPORT)) {
             return Stream.of(ModelFault.error(file, report.id(), "year-progress"));
         }
-        return ProgressReportCounter.areBounded((BpmnModelInstance) report.element().getModelInstance())
+        return ProgressReportCounter.areBounded(
+                        (BpmnModelInstance) report.element().getModelInstance())
                 ? Stream.empty()
                 : Stream.of(ModelFault.warning(
                         file, report.id(), "year-periods", "${quartersLeft > 0}", "${quartersLeft > 2}"));

@@ -171,7 +171,10 @@ public class StartFormPage {
     private final HttpServletRequest servletRequest;
 
     StartFormPage(
-            TaskBrowserForm browser, StartDrafts drafts, TransactionTemplate transaction, HttpServletRequest servletRequest) {
+            TaskBrowserForm browser,
+            StartDrafts drafts,
+            TransactionTemplate transaction,
+            HttpServletRequest servletRequest) {
         this.browser = browser;
         this.drafts = drafts;
         this.transaction = transaction;

@@ -237,7 +237,8 @@ public class TaskForms {
         known.data().properties().stream()
                 .filter(it -> !initial.has(it.getKey()))
                 .forEach(it -> initial.set(it.getKey(), it.getValue()));
-        PreparedForm preparedForm = handed(form, prefill, initial, task.draft(), new StartFormSubject(null, null), known);
+        PreparedForm preparedForm =
+                handed(form, prefill, initial, task.draft(), new StartFormSubject(null, null), known);
         return handler.map(it -> preparedForm.offering(it.offered(row.facts(), preparedForm.schema())))
                 .orElse(preparedForm);
     }
@@ -286,7 +287,13 @@ public class TaskForms {
 
     /** The newest version of a command's form, with its initial data and options. */
     public PreparedForm blank(String formId, FormPrefill prefill, @Nullable UUID about) {
-        return handed(forms.latest(formId), prefill, json.createObjectNode(), null, new StartFormSubject(about, null), NOTHING);
+        return handed(
+                forms.latest(formId),
+                prefill,
+                json.createObjectNode(),
+                null,
+                new StartFormSubject(about, null),
+                NOTHING);
     }
 
     /** A form that was filled in before, with those answers. */

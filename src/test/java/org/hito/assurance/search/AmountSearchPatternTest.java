@@ -73,7 +73,9 @@ class AmountSearchPatternTest {
     void aCurrencyBesideAnAmountIsNotLookedFor(String typed) {
         assertThat(parts(typed)).hasSize(1).allSatisfy(it -> assertThat(it.amount())
                 .isEqualTo(AmountSearchPattern.pattern("42.000.000", ',')));
-        assertThat(parts("en pesos")).extracting(AuditSearchTextParser.Part::plain).containsExactly("pesos");
+        assertThat(parts("en pesos"))
+                .extracting(AuditSearchTextParser.Part::plain)
+                .containsExactly("pesos");
     }
 
     private static List<AuditSearchTextParser.Part> parts(String typed) {

@@ -46,7 +46,8 @@ class SearchTypoCorrectorTest {
 
         assertThat(typos).isNotEmpty().allSatisfy(typo -> {
             SearchTypoCorrector searchTypoCorrector = new SearchTypoCorrector(SearchTerms.of(typo));
-            assertThat(searchTypoCorrector.correct(Stream.of("Plan de " + word))).contains(word);
+            assertThat(searchTypoCorrector.correct(Stream.of("Plan de " + word)))
+                    .contains(word);
             assertThat(searchTypoCorrector.indexPatterns()).anyMatch(it -> (" " + word).matches(it.replace("%", ".*")));
         });
     }
@@ -58,6 +59,7 @@ class SearchTypoCorrectorTest {
         "PX-2026-001, PR-2026-001", "FACX 204, FACT 204", "facx, FACT204", "sol, Sal"
     })
     void twoTyposNumbersReferencesAndShortWordsAreNotCorrected(String typed, String text) {
-        assertThat(new SearchTypoCorrector(SearchTerms.of(typed)).correct(Stream.of(text))).isEmpty();
+        assertThat(new SearchTypoCorrector(SearchTerms.of(typed)).correct(Stream.of(text)))
+                .isEmpty();
     }
 }

@@ -23,7 +23,8 @@ import org.springframework.context.support.ResourceBundleMessageSource;
 class AccountingFileReaderTest {
 
     private static final MessageSource TEXTS = texts();
-    private static final FundingSourceMatcher.Project BRAND = new FundingSourceMatcher.Project(UUID.randomUUID(), "Marca", "PR-2026-001");
+    private static final FundingSourceMatcher.Project BRAND =
+            new FundingSourceMatcher.Project(UUID.randomUUID(), "Marca", "PR-2026-001");
     private static final FundingSourceMatcher SOURCES = new FundingSourceMatcher(
             List.of(
                     pledge("Alcaldía", "890905211", "Estudios", null, "COP"),
@@ -150,8 +151,13 @@ class AccountingFileReaderTest {
     }
 
     private static FundingSourceMatcher.Pledge pledge(
-            String name, String taxId, String purpose, FundingSourceMatcher.@Nullable Project project, String currency) {
-        return new FundingSourceMatcher.Pledge(UUID.randomUUID(), name, new TaxId(taxId), purpose, project, currency, true);
+            String name,
+            String taxId,
+            String purpose,
+            FundingSourceMatcher.@Nullable Project project,
+            String currency) {
+        return new FundingSourceMatcher.Pledge(
+                UUID.randomUUID(), name, new TaxId(taxId), purpose, project, currency, true);
     }
 
     private static MessageSource texts() {

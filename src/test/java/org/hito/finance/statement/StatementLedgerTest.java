@@ -59,7 +59,9 @@ class StatementLedgerTest {
             List<StatementAccount> second = statementLedger.accounts(PLEDGES, period(START.plusDays(days), null));
             List<StatementAccount> whole = statementLedger.accounts(PLEDGES, ALL);
 
-            assertThat(first).as("seed %d", seed).isEqualTo(new History(seed, days).statementLedger.accounts(PLEDGES, ALL));
+            assertThat(first)
+                    .as("seed %d", seed)
+                    .isEqualTo(new History(seed, days).statementLedger.accounts(PLEDGES, ALL));
             for (int i = 0; i < PLEDGES.size(); i++) {
                 assertThat(second.get(i).openingBalance())
                         .isEqualTo(first.get(i).balance());
@@ -78,9 +80,11 @@ class StatementLedgerTest {
         StatementLedger statementLedger = new StatementLedger(List.of());
         List<Pledge> withdrawn = List.of(pledge(0, START.plusDays(1)));
 
-        assertThat(statementLedger.accounts(withdrawn, period(null, START.minusDays(1)))).isEmpty();
+        assertThat(statementLedger.accounts(withdrawn, period(null, START.minusDays(1))))
+                .isEmpty();
         assertThat(statementLedger.accounts(withdrawn, period(null, START))).hasSize(1);
-        assertThat(statementLedger.accounts(withdrawn, period(null, START.plusDays(1)))).isEmpty();
+        assertThat(statementLedger.accounts(withdrawn, period(null, START.plusDays(1))))
+                .isEmpty();
     }
 
     private static Pledge pledge(int number, LocalDate withdrawn) {

@@ -43,11 +43,13 @@ class FundingCoverageTest {
 
     @Test
     void more_than_needed_leaves_nothing_missing_and_nothing_needed_is_covered() {
-        FundingCoverage much = FundingCoverage.of(PLAN, List.of(given("COP", null, "10", "250", ContributionSource.LOCAL)));
+        FundingCoverage much =
+                FundingCoverage.of(PLAN, List.of(given("COP", null, "10", "250", ContributionSource.LOCAL)));
         assertThat(much.missing()).isEqualByComparingTo("0");
         assertThat(much.promisedPercent()).isEqualTo(250);
 
-        FundingCoverage nothing = FundingCoverage.of(new ResourcePlan(BigDecimal.ZERO, "COP", BigDecimal.TEN), List.of());
+        FundingCoverage nothing =
+                FundingCoverage.of(new ResourcePlan(BigDecimal.ZERO, "COP", BigDecimal.TEN), List.of());
         assertThat(nothing.promisedPercent()).isEqualTo(100);
     }
 
@@ -77,8 +79,8 @@ class FundingCoverageTest {
 
     @Test
     void a_promise_beyond_all_measure_is_no_small_percentage() {
-        FundingCoverage fundingCoverage =
-                FundingCoverage.of(PLAN, List.of(given("COP", null, "1000000000000000", "0", ContributionSource.LOCAL)));
+        FundingCoverage fundingCoverage = FundingCoverage.of(
+                PLAN, List.of(given("COP", null, "1000000000000000", "0", ContributionSource.LOCAL)));
 
         assertThat(fundingCoverage.promisedPercent()).isEqualTo(Integer.MAX_VALUE);
     }

@@ -157,7 +157,9 @@ class ChangeSummaryTest {
         ReleaseFileSet before = files(base);
         ReleaseFileSet after = files(editor.files());
         return new ChangeSummary(before, after, after.changesSince(before))
-                .files().stream().flatMap(it -> ReleaseFileSetTest.lines(it).stream()).toList();
+                .files().stream()
+                        .flatMap(it -> ReleaseFileSetTest.lines(it).stream())
+                        .toList();
     }
 
     private static ReleaseFileSet files(Map<String, byte[]> own) {

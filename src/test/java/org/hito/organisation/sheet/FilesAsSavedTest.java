@@ -215,8 +215,10 @@ class FilesAsSavedTest {
 
     private ImportLine check(String text, ActorKind kind) {
         MappedSheet mapped = map(text, kind).sheet();
-        OrganisationSheetColumns organisationSheetColumns = OrganisationSheetColumns.of(mapped, proposals.taxIds(mapped));
-        return new OrganisationRowValidator(forms.latest("register-actor").schema(), organisationSheetColumns, words, json)
+        OrganisationSheetColumns organisationSheetColumns =
+                OrganisationSheetColumns.of(mapped, proposals.taxIds(mapped));
+        return new OrganisationRowValidator(
+                        forms.latest("register-actor").schema(), organisationSheetColumns, words, json)
                 .check(organisationSheetColumns.lines().get(0));
     }
 

@@ -10,8 +10,8 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.util.zip.ZipFile;
 import org.hito.platform.backup.BackupFile;
-import org.hito.platform.backup.LoadBackup;
 import org.hito.platform.backup.DatabaseOwnerCredentials;
+import org.hito.platform.backup.LoadBackup;
 import org.hito.platform.backup.TakeBackup;
 import org.hito.platform.startup.StartupRefused;
 import org.hito.testing.TestPostgres;
@@ -55,7 +55,9 @@ class PostgresUpgradeIT {
     private void fill(DatabaseOwnerCredentials older) throws IOException, java.sql.SQLException {
         TestPostgres.Database now = TestPostgres.fresh();
         Path file = folder.resolve("all.zip");
-        new TakeBackup(new DatabaseOwnerCredentials(now.url(), now.owner(), now.ownerPassword(), now.application()), folder)
+        new TakeBackup(
+                        new DatabaseOwnerCredentials(now.url(), now.owner(), now.ownerPassword(), now.application()),
+                        folder)
                 .to(file);
         try (BackupFile backup = BackupFile.open(file);
                 Connection owner = older.connect()) {

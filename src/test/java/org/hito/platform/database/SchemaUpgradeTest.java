@@ -62,8 +62,8 @@ class SchemaUpgradeTest {
     }
 
     private void upgrade() {
-        DatabaseOwnerCredentials owned =
-                new DatabaseOwnerCredentials(database.url(), database.owner(), database.ownerPassword(), database.application());
+        DatabaseOwnerCredentials owned = new DatabaseOwnerCredentials(
+                database.url(), database.owner(), database.ownerPassword(), database.application());
         new SchemaUpgrade(owned, folder, new BackupFolder(folder.resolve("backups")), true)
                 .migrate(Flyway.configure()
                         .dataSource(database.url(), database.owner(), database.ownerPassword())

@@ -51,7 +51,8 @@ public final class ServedDatabase {
     }
 
     private List<String> settings(String name) throws IOException {
-        EmbeddedDatabasePasswords embeddedDatabasePasswords = EmbeddedDatabasePasswords.readOrCreate(folder.resolve("passwords.properties"));
+        EmbeddedDatabasePasswords embeddedDatabasePasswords =
+                EmbeddedDatabasePasswords.readOrCreate(folder.resolve("passwords.properties"));
         return List.of(
                 "--spring.profiles.active=demo",
                 "--spring.datasource.url=" + url(name),
@@ -71,6 +72,7 @@ public final class ServedDatabase {
     }
 
     private String password() throws IOException {
-        return EmbeddedDatabasePasswords.readOrCreate(folder.resolve("passwords.properties")).superuser();
+        return EmbeddedDatabasePasswords.readOrCreate(folder.resolve("passwords.properties"))
+                .superuser();
     }
 }

@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.audit.HistoryEntry;
+import org.hito.finance.statement.LineKind;
 import org.hito.finance.statement.StatementAccount;
 import org.hito.finance.statement.StatementEntry;
 import org.hito.finance.statement.StatementLine;
-import org.hito.finance.statement.LineKind;
 import org.hito.statement.funder.FunderStatement;
 import org.junit.jupiter.api.Test;
 

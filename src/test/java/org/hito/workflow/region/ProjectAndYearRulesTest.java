@@ -76,7 +76,8 @@ class ProjectAndYearRulesTest {
         String model = repeatingReportsWhile(comparison);
 
         assertThat(faults(YEAR, model)).isEmpty();
-        assertThat(ProgressReportCounter.perYear(Bpmn.readModelFromStream(new ByteArrayInputStream(model.getBytes(UTF_8)))))
+        assertThat(ProgressReportCounter.perYear(
+                        Bpmn.readModelFromStream(new ByteArrayInputStream(model.getBytes(UTF_8)))))
                 .isEqualTo(reports);
     }
 

@@ -14,8 +14,8 @@ import org.hito.audit.Difference;
 import org.hito.audit.History.EntryRef;
 import org.hito.audit.RecordAlarm;
 import org.hito.audit.RecordCheck;
-import org.hito.audit.record.KnownDifferences;
 import org.hito.audit.record.DisplayedRecordsCheck;
+import org.hito.audit.record.KnownDifferences;
 import org.hito.history.AuditNames;
 import org.hito.history.DifferenceFormatter;
 import org.hito.history.DifferenceFormatter.Line;
@@ -89,7 +89,8 @@ public class AuditDifferences {
         }
         found.addAll(known.on(page));
         return new PageDifferences(
-                !found.isEmpty(), audits && !found.isEmpty() ? differenceFormatter.lines(List.copyOf(found)) : List.of());
+                !found.isEmpty(),
+                audits && !found.isEmpty() ? differenceFormatter.lines(List.copyOf(found)) : List.of());
     }
 
     /**
@@ -107,7 +108,8 @@ public class AuditDifferences {
                 .limit(MOST)
                 .toList();
         boolean audits = isAuditor();
-        Map<EntryRef, DescribedEntry> describedEntries = audits ? differenceFormatter.describedEntries(first) : Map.of();
+        Map<EntryRef, DescribedEntry> describedEntries =
+                audits ? differenceFormatter.describedEntries(first) : Map.of();
         Set<EntryRef> spoiled = differenceFormatter.alteredEntries(first.stream()
                 .filter(it -> it.seq() > 0)
                 .map(DifferenceFormatter::place)

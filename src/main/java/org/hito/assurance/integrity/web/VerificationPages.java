@@ -27,7 +27,10 @@ class VerificationPages {
     private final SearchIndexCheck search;
 
     VerificationPages(
-            IntegrityCheck check, InitiativeFrames frames, DifferenceFormatter differenceFormatter, SearchIndexCheck search) {
+            IntegrityCheck check,
+            InitiativeFrames frames,
+            DifferenceFormatter differenceFormatter,
+            SearchIndexCheck search) {
         this.check = check;
         this.frames = frames;
         this.differenceFormatter = differenceFormatter;

@@ -34,7 +34,8 @@ class OpinionAside implements TaskAside {
         OpinionRequest request = consultations.get(UUID.fromString(task.businessKey()));
         Stream<Line> title = Stream.of(new Line(request.title(), null, "/opinions/" + request.id()));
         Stream<Line> text = request.text().lines().map(it -> new Line(it, null, null));
-        Stream<Line> documentLines = request.papers().stream().map(it -> new Line(titles.say(it.name()), null, it.href()));
+        Stream<Line> documentLines =
+                request.papers().stream().map(it -> new Line(titles.say(it.name()), null, it.href()));
         return List.of(new Section(
                 texts.getMessage("council.opinion.aside", null, LocaleContextHolder.getLocale()),
                 true,

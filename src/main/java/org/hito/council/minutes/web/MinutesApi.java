@@ -34,7 +34,8 @@ class MinutesApi {
     private final MinutesExtracts extracts;
     private final WrittenVotes votes;
 
-    MinutesApi(MinutesList list, MinutesViews views, MinutesPdf minutesPdf, MinutesExtracts extracts, WrittenVotes votes) {
+    MinutesApi(
+            MinutesList list, MinutesViews views, MinutesPdf minutesPdf, MinutesExtracts extracts, WrittenVotes votes) {
         this.list = list;
         this.views = views;
         this.minutesPdf = minutesPdf;

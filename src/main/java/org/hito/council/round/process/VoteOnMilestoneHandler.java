@@ -90,7 +90,8 @@ public class VoteOnMilestoneHandler implements FormHandler<VoteOnMilestoneForm> 
                         ballot.field(path).stream()
                                 .flatMap(it -> it.options().stream())
                                 .filter(it -> !refused.contains(it.value()))
-                                .map(it -> new FormOption(it.value(), labelsByValue.getOrDefault(it.value(), it.label())))
+                                .map(it ->
+                                        new FormOption(it.value(), labelsByValue.getOrDefault(it.value(), it.label())))
                                 .toList())
                 .rulingOut(path, refused);
     }

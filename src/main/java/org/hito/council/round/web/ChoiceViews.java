@@ -52,7 +52,9 @@ public final class ChoiceViews {
                                 .mapToObj(it -> new RoundView.OptionView(
                                         it,
                                         choice.option(it).name(),
-                                        documentsRestricted ? null : choice.option(it).note(),
+                                        documentsRestricted
+                                                ? null
+                                                : choice.option(it).note(),
                                         null,
                                         false,
                                         ineligible.contains(it)))

@@ -65,7 +65,9 @@ class RoundPages {
         RoundView round = pageModel.fill(requestedRound, model);
         model.addAttribute(
                 "notSeated",
-                requestedRound.open() ? requestedRound.whyNotSeated(currentUser.person()).orElse(null) : null);
+                requestedRound.open()
+                        ? requestedRound.whyNotSeated(currentUser.person()).orElse(null)
+                        : null);
         if (round.may("ballot")) {
             RoundView.SeatView seat = round.mySeat();
             model.addAttribute(

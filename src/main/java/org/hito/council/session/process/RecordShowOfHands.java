@@ -181,7 +181,8 @@ public class RecordShowOfHands implements InputCommand<PointContext, FormDataReq
                 .flatMap(it -> it.options().stream())
                 .filter(it -> it.value().equals(NOT_SHOWN))
                 .forEach(exceptions::add);
-        FormSchema one = baseSchema.withChoice("everybody", options)
+        FormSchema one = baseSchema
+                .withChoice("everybody", options)
                 .withChoice("hands.vote", exceptions)
                 .hiding("grounds", "=true")
                 .hiding("conditions", "=true");

@@ -196,7 +196,12 @@ class PointViews {
     }
 
     private SessionView.HandView hand(
-            Session session, ShownHand hand, Round round, Map<UUID, PersonView> names, UUID reader, boolean readsBallots) {
+            Session session,
+            ShownHand hand,
+            Round round,
+            Map<UUID, PersonView> names,
+            UUID reader,
+            boolean readsBallots) {
         SessionSeat seat = session.seats().stream()
                 .filter(it -> it.seat().equals(hand.seat()))
                 .findFirst()

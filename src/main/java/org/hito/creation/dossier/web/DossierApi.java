@@ -53,12 +53,15 @@ class DossierApi {
                 .map(it -> new Submission(
                         it.phase(), it.round(), it.at(), it.item().toString(), it.sha256(), seal.intact(it)))
                 .toList();
-        List<Phase> requestedPhases = phase == null || phase.isEmpty() ? dossiers.readable(initiative) : List.of(phase(phase));
+        List<Phase> requestedPhases =
+                phase == null || phase.isEmpty() ? dossiers.readable(initiative) : List.of(phase(phase));
         return new Export(
                 id,
                 initiative.reference(),
                 initiative.name(),
-                requestedPhases.stream().map(it -> dossiers.of(initiative, it, round)).toList(),
+                requestedPhases.stream()
+                        .map(it -> dossiers.of(initiative, it, round))
+                        .toList(),
                 submitted);
     }
 

@@ -75,7 +75,8 @@ class InitiativeImportApi {
             summary = "Read the earlier history of an initiative that was brought in",
             description = "Returns 404 for an initiative that began in Hito.")
     InitiativeImportJson arrival(@PathVariable String id) {
-        return importTable.of(access.visible(Ids.ofInitiative(id)).id())
+        return importTable
+                .of(access.visible(Ids.ofInitiative(id)).id())
                 .map(InitiativeImportJson::of)
                 .orElseThrow(InitiativeNotImported::new);
     }

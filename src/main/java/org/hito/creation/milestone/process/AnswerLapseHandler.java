@@ -5,8 +5,8 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.creation.milestone.ReopenMilestone;
 import org.hito.creation.milestone.ReturnedMilestoneLoader;
-import org.hito.creation.phase.Reopening;
 import org.hito.creation.phase.ReopenedMilestones;
+import org.hito.creation.phase.Reopening;
 import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.TaskFacts;
@@ -28,7 +28,10 @@ class AnswerLapseHandler implements FormHandler<AnswerLapseForm> {
     private final JsonMapper json;
 
     AnswerLapseHandler(
-            ReopenedMilestones reopenedMilestones, ReopenMilestone reopenMilestone, ReturnedMilestoneLoader returned, JsonMapper json) {
+            ReopenedMilestones reopenedMilestones,
+            ReopenMilestone reopenMilestone,
+            ReturnedMilestoneLoader returned,
+            JsonMapper json) {
         this.reopenedMilestones = reopenedMilestones;
         this.reopenMilestone = reopenMilestone;
         this.returned = returned;

@@ -26,7 +26,10 @@ class AnswerRemarksHandler implements FormHandler<AnswerRemarksForm> {
     private final RepeatableSteps repeatable;
 
     AnswerRemarksHandler(
-            AnswerRemarks answerRemarks, ReturnedMilestoneLoader returned, JsonMapper json, RepeatableSteps repeatable) {
+            AnswerRemarks answerRemarks,
+            ReturnedMilestoneLoader returned,
+            JsonMapper json,
+            RepeatableSteps repeatable) {
         this.answerRemarks = answerRemarks;
         this.returned = returned;
         this.json = json;

@@ -19,7 +19,8 @@ public class ReworkSteps implements ModelBean {
     }
 
     public List<String> of(DelegateExecution execution) {
-        return remarks.reopened(UUID.fromString(execution.getProcessBusinessKey()), ExecutionPhaseResolver.of(execution), (Integer)
-                execution.getVariable("round"));
+        return remarks.reopened(
+                UUID.fromString(execution.getProcessBusinessKey()), ExecutionPhaseResolver.of(execution), (Integer)
+                        execution.getVariable("round"));
     }
 }

@@ -40,7 +40,8 @@ class CreationTasks implements TaskScopes, TaskSubjects {
     private final Initiatives initiatives;
     private final VoteDelayMessages voteDelayMessages;
 
-    CreationTasks(PlannedDates dates, MessageSource texts, Initiatives initiatives, VoteDelayMessages voteDelayMessages) {
+    CreationTasks(
+            PlannedDates dates, MessageSource texts, Initiatives initiatives, VoteDelayMessages voteDelayMessages) {
         this.dates = dates;
         this.texts = texts;
         this.initiatives = initiatives;

@@ -18,6 +18,7 @@ public class PlannedDate implements ModelBean {
     }
 
     public Date of(DelegateExecution execution) {
-        return Date.from(dates.of(UUID.fromString(execution.getProcessBusinessKey()), ExecutionPhaseResolver.of(execution)));
+        return Date.from(
+                dates.of(UUID.fromString(execution.getProcessBusinessKey()), ExecutionPhaseResolver.of(execution)));
     }
 }

@@ -110,7 +110,9 @@ class ReportDownload {
     @Operation(summary = "Download the progress by regional goal as a PDF")
     ResponseEntity<byte[]> goalsPdf() {
         return file(
-                "hito-goals-" + calendar.today() + ".pdf", MediaType.APPLICATION_PDF, reportPdf.print(goalReport.all()));
+                "hito-goals-" + calendar.today() + ".pdf",
+                MediaType.APPLICATION_PDF,
+                reportPdf.print(goalReport.all()));
     }
 
     @GetMapping({"/goals/progress.xlsx", "/api/goals/progress.xlsx"})

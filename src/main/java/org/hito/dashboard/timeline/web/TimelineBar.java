@@ -80,7 +80,8 @@ public record TimelineBar(Line line, List<Leg> legs, @Nullable Stretch operating
             from = to;
         }
         boolean operates = status == InitiativeStatus.OPERATING && from.isBefore(calendar.today());
-        return new TimelineBar(line, legs, operates ? new Stretch(axis.at(from), axis.width(from, calendar.today())) : null);
+        return new TimelineBar(
+                line, legs, operates ? new Stretch(axis.at(from), axis.width(from, calendar.today())) : null);
     }
 
     /** Returns the registration date, or the date of the first milestone if that is earlier. */

@@ -51,7 +51,8 @@ class TimelinePage {
         model.addAttribute("filtered", !filter.equals(Filter.ALL));
         model.addAttribute("statuses", InitiativeStatus.values());
         model.addAttribute("phases", Phase.values());
-        List<TimelineBar> ways = lines.stream().map(it -> TimelineBar.of(it, axis, calendar)).toList();
+        List<TimelineBar> ways =
+                lines.stream().map(it -> TimelineBar.of(it, axis, calendar)).toList();
         model.addAttribute("ways", ways);
         model.addAttribute("first", ways.stream().limit(OPEN).toList());
         model.addAttribute("others", ways.stream().skip(OPEN).toList());

@@ -67,7 +67,8 @@ class ContributionApi {
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {
-        UUID organisationId = organisations.get(Ids.of(id, "problem.actor-not-found")).id();
+        UUID organisationId =
+                organisations.get(Ids.of(id, "problem.actor-not-found")).id();
         return page(new ContributionList.Filter(null, null, organisationId, null, null), after, PageLimit.of(limit));
     }
 

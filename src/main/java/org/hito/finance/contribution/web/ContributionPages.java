@@ -52,27 +52,32 @@ class ContributionPages {
     String contribution(@PathVariable String id, Model model) {
         Contribution contribution = views.readable(id);
         ContributionJson contributionJson = views.view(contribution);
-        List<String> files =
-                Stream.concat(contributionJson.evidence().stream(), contributionFiles(contributionJson)).toList();
+        List<String> files = Stream.concat(contributionJson.evidence().stream(), contributionFiles(contributionJson))
+                .toList();
         Map<String, String> names = documents.views(contribution.initiative(), files).stream()
                 .collect(Collectors.toMap(it -> it.id().toString(), DocumentView::name));
         model.addAttribute("told", contributionJson);
         model.addAttribute("files", names);
         model.addAttribute(
                 "annulment",
-                contributionJson.annulled() ? annulments.find(Contribution.TYPE, contributionJson.id()).orElse(null) : null);
+                contributionJson.annulled()
+                        ? annulments
+                                .find(Contribution.TYPE, contributionJson.id())
+                                .orElse(null)
+                        : null);
         model.addAttribute("withdrawn", contribution.withdrawn() || contribution.annulled());
         model.addAttribute(
                 "mayCorrect",
-                !contributionJson.annulled() && team.permission(contribution.initiative()).isGranted());
+                !contributionJson.annulled()
+                        && team.permission(contribution.initiative()).isGranted());
         model.addAttribute("stopped", projects.frozen(contribution).orElse(null));
         movements(contributionJson).addTo(model);
         return "finance/contribution";
     }
 
     private RecordList<MovementJson> movements(ContributionJson contributionJson) {
-        RecordList<MovementJson> list =
-                lists.of("movements", Objects.requireNonNullElse(contributionJson.movements(), List.<MovementJson>of()));
+        RecordList<MovementJson> list = lists.of(
+                "movements", Objects.requireNonNullElse(contributionJson.movements(), List.<MovementJson>of()));
         list.date("date", MovementJson::day).filter();
         list.text("description", MovementJson::concept)
                 .title()
@@ -81,9 +86,15 @@ class ContributionPages {
                 .link(it -> "/movements/" + it.id())
                 .drawnBy("finance/contribution :: details");
         list.text("payee", MovementJson::payee).searched().exportOnly();
-        list.money("received", it -> it.kind() == Movement.Kind.RECEIVED ? it.amount() : null, it -> contributionJson.currency())
+        list.money(
+                        "received",
+                        it -> it.kind() == Movement.Kind.RECEIVED ? it.amount() : null,
+                        it -> contributionJson.currency())
                 .total();
-        list.money("spent", it -> it.kind() == Movement.Kind.SPENT ? it.amount() : null, it -> contributionJson.currency())
+        list.money(
+                        "spent",
+                        it -> it.kind() == Movement.Kind.SPENT ? it.amount() : null,
+                        it -> contributionJson.currency())
                 .total();
         list.text("currency", it -> contributionJson.currency()).exportOnly();
         list.text("contractNumber", MovementJson::contractNumber).searched().exportOnly();

@@ -1,9 +1,9 @@
 package org.hito.firms.directory.web;
 
 import io.swagger.v3.oas.annotations.Operation;
+import org.hito.firms.directory.FirmAccountDirectory;
 import org.hito.firms.directory.Listing;
 import org.hito.firms.directory.Listings;
-import org.hito.firms.directory.FirmAccountDirectory;
 import org.hito.identity.OpenToFirms;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;

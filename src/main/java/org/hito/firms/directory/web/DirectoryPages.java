@@ -2,9 +2,9 @@ package org.hito.firms.directory.web;
 
 import org.hito.command.Commands;
 import org.hito.firms.directory.AddListing;
+import org.hito.firms.directory.FirmAccountDirectory;
 import org.hito.firms.directory.Listing;
 import org.hito.firms.directory.Listings;
-import org.hito.firms.directory.FirmAccountDirectory;
 import org.hito.firms.directory.PublishOwnListing;
 import org.hito.firms.directory.WithdrawListing;
 import org.hito.identity.OpenToFirms;
@@ -33,7 +33,11 @@ class DirectoryPages {
     private final Commands commands;
 
     DirectoryPages(
-            Listings listings, FirmAccountDirectory own, InitiativeAccess access, InitiativeFrames frames, Commands commands) {
+            Listings listings,
+            FirmAccountDirectory own,
+            InitiativeAccess access,
+            InitiativeFrames frames,
+            Commands commands) {
         this.listings = listings;
         this.own = own;
         this.access = access;

@@ -94,7 +94,8 @@ class MarketPages {
 
     /** The market with the most firms comes first. */
     private static List<Market> byMarket(List<MarketStep> latestSteps) {
-        Map<String, List<MarketStep>> found = latestSteps.stream().collect(Collectors.groupingBy(MarketStep::marketName));
+        Map<String, List<MarketStep>> found =
+                latestSteps.stream().collect(Collectors.groupingBy(MarketStep::marketName));
         return found.entrySet().stream()
                 .map(it -> new Market(
                         it.getKey(),

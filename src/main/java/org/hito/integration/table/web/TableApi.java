@@ -16,9 +16,9 @@ import java.util.UUID;
 import org.hito.audit.AccessAuditWriter;
 import org.hito.audit.record.LiveTables;
 import org.hito.integration.table.LiveTableCatalogue;
-import org.hito.integration.table.TableDescription;
 import org.hito.integration.table.LiveTableFileWriter;
 import org.hito.integration.table.LiveTableReader;
+import org.hito.integration.table.TableDescription;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
@@ -136,8 +136,8 @@ class TableApi {
             HttpServletRequest request,
             HttpServletResponse response) {
         LiveTables.Declared table = tables.get(name);
-        LiveTableFileWriter file =
-                new LiveTableFileWriter(catalogue.get(name), calendar.zone(), after -> reader.batch(table, initiative, after));
+        LiveTableFileWriter file = new LiveTableFileWriter(
+                catalogue.get(name), calendar.zone(), after -> reader.batch(table, initiative, after));
         log.exported(loggedPath(request, initiative), format);
         response.setHeader(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"" + name + "." + format + "\"");
         return file;

@@ -24,7 +24,8 @@ class BulkMigrationPages {
     private final BulkMigrationQueue queue;
     private final Commands commands;
 
-    BulkMigrationPages(ModelReleases releases, OutdatedProcessFinder outdated, BulkMigrationQueue queue, Commands commands) {
+    BulkMigrationPages(
+            ModelReleases releases, OutdatedProcessFinder outdated, BulkMigrationQueue queue, Commands commands) {
         this.releases = releases;
         this.outdated = outdated;
         this.queue = queue;

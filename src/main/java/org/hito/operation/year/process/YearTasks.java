@@ -83,8 +83,8 @@ class YearTasks implements TaskScopes, TaskSubjects {
                             .stream()
                             .collect(Collectors.toMap(OperatingYear::id, it -> it));
             Map<String, Integer> before = reported(reports);
-            reports.forEach(it ->
-                    subjects.put(it.id(), periodLabel(Objects.requireNonNull(known.get(year(it))), before.get(it.id()))));
+            reports.forEach(it -> subjects.put(
+                    it.id(), periodLabel(Objects.requireNonNull(known.get(year(it))), before.get(it.id()))));
         }
         return subjects;
     }

@@ -10,8 +10,8 @@ import org.hito.command.Target;
 import org.hito.form.FormInvalid;
 import org.hito.initiative.DateMove;
 import org.hito.initiative.DateMoves;
-import org.hito.initiative.PostponementBreakdown;
 import org.hito.initiative.InitiativeFrames;
+import org.hito.initiative.PostponementBreakdown;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.year.ActionAccess;
 import org.hito.operation.year.ActionProgressRequest;
@@ -157,7 +157,8 @@ class ActionPages {
             model.addAttribute("moves", moves);
             moves.stream()
                     .findFirst()
-                    .flatMap(it -> PostponementBreakdown.of(it.from(), calendar.today(), calendar.today(), it.to(), days))
+                    .flatMap(it ->
+                            PostponementBreakdown.of(it.from(), calendar.today(), calendar.today(), it.to(), days))
                     .ifPresent(it -> model.addAttribute("split", it));
         } catch (FormInvalid invalid) {
             model.addAttribute("errors", invalid.errors());

@@ -143,8 +143,10 @@ class YearPages {
 
     /** The conditions attached to the approval of the plan or report, as far as the reader may see them. */
     private List<TrackedCondition> conditions(UUID initiative, List<YearDocument> documents) {
-        Set<UUID> items =
-                documents.stream().map(YearDocument::item).filter(Objects::nonNull).collect(Collectors.toSet());
+        Set<UUID> items = documents.stream()
+                .map(YearDocument::item)
+                .filter(Objects::nonNull)
+                .collect(Collectors.toSet());
         return items.isEmpty()
                 ? List.of()
                 : PageOf.all(after -> conditions.page(

@@ -29,6 +29,9 @@ class ProjectDocumentApi {
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {
         return PageOf.of(
-                listDocuments.of(Ids.of(id, "problem.project-not-found")), after, PageLimit.of(limit), ProjectDocument::id);
+                listDocuments.of(Ids.of(id, "problem.project-not-found")),
+                after,
+                PageLimit.of(limit),
+                ProjectDocument::id);
     }
 }

@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.platform.WorkingDays;
-import org.hito.publication.version.PublicPageApprovers;
 import org.hito.publication.version.PageVersion;
 import org.hito.publication.version.PageVersions;
+import org.hito.publication.version.PublicPageApprovers;
 import org.hito.publication.version.SubmitPublicPage;
 import org.hito.workflow.task.TaskAside;
 import org.hito.workflow.task.TaskFacts;
@@ -34,7 +34,11 @@ class ApprovalTasks implements TaskScopes, TaskAside {
     private final Clock clock;
 
     ApprovalTasks(
-            PageVersions pageVersions, PublicPageApprovers publicPageApprovers, WorkingDays days, MessageSource messages, Clock clock) {
+            PageVersions pageVersions,
+            PublicPageApprovers publicPageApprovers,
+            WorkingDays days,
+            MessageSource messages,
+            Clock clock) {
         this.pageVersions = pageVersions;
         this.publicPageApprovers = publicPageApprovers;
         this.days = days;

@@ -20,10 +20,10 @@ import org.hito.results.importing.CheckedValue;
 import org.hito.results.importing.MeasurementImporter;
 import org.hito.results.importing.MeasurementPreview;
 import org.hito.results.importing.MeasurementText;
+import org.hito.results.importing.MeasurementTextImport;
 import org.hito.results.importing.RecordMeasurementLines;
 import org.hito.results.importing.RecordValidMeasurementLines;
 import org.hito.results.importing.SheetValue;
-import org.hito.results.importing.MeasurementTextImport;
 import org.hito.results.indicator.Indicators;
 import org.hito.spreadsheet.mapping.MappingSummary;
 import org.hito.spreadsheet.upload.Imports;
@@ -168,7 +168,9 @@ class MeasurementImportPages {
     String recordValid(@PathVariable String id, @ModelAttribute Confirmation sent, RedirectAttributes flash) {
         UUID initiative = Ids.ofInitiative(id);
         return confirm(initiative, sent, flash, (target, text) -> commands.run(
-                        RecordValidMeasurementLines.class, target, new RecordValidMeasurementLines.RecordValidLinesRequest(text, null))
+                        RecordValidMeasurementLines.class,
+                        target,
+                        new RecordValidMeasurementLines.RecordValidLinesRequest(text, null))
                 .recorded());
     }
 

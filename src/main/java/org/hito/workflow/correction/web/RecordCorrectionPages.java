@@ -33,7 +33,8 @@ class RecordCorrectionPages {
     private final Commands commands;
     private final StartFormPage page;
 
-    RecordCorrectionPages(AnnullableRecordLoader records, CorrectRecord correction, Commands commands, StartFormPage page) {
+    RecordCorrectionPages(
+            AnnullableRecordLoader records, CorrectRecord correction, Commands commands, StartFormPage page) {
         this.records = records;
         this.correction = correction;
         this.commands = commands;

@@ -4,8 +4,8 @@ import java.util.Objects;
 import org.hito.command.NotACommand;
 import org.hito.form.HtmlFormDecoder;
 import org.hito.workflow.task.StartDrafts;
-import org.hito.workflow.task.TaskForms;
 import org.hito.workflow.task.StartFormSubject;
+import org.hito.workflow.task.TaskForms;
 import org.hito.workflow.task.TypedForm;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
@@ -33,7 +33,8 @@ class StartDraftPages {
             @RequestParam(name = "_topic", required = false) @Nullable String topic,
             @RequestParam(required = false) @Nullable String initiative,
             @RequestParam MultiValueMap<String, String> params) {
-        StartFormSubject about = StartFormSubject.of(Objects.requireNonNullElse(topic == null ? initiative : topic, ""));
+        StartFormSubject about =
+                StartFormSubject.of(Objects.requireNonNullElse(topic == null ? initiative : topic, ""));
         TaskForms.PreparedForm preparedForm = drafts.form(formId, about.about()).on(about);
         MultiValueMap<String, String> typed = TypedForm.plain(params);
         if (topic == null) {
