@@ -16,9 +16,9 @@ import org.thymeleaf.spring6.context.SpringContextUtils;
 
 /**
  * A Thymeleaf post-processor that adds the context path and the current as-of date to a page's links. The template engine
- * creates one for each page.
+ * creates one for each page by reflection, so the class must be public.
  */
-class LinkRewriter extends AbstractTemplateHandler {
+public class LinkRewriter extends AbstractTemplateHandler {
 
     private static final List<String> LINKS = List.of(
             "href",

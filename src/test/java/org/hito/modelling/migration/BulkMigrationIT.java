@@ -41,7 +41,7 @@ class BulkMigrationIT extends MigrationTestBase {
 
     @BeforeEach
     void startWorker(@Autowired PausedJobs jobs) {
-        worker = jobs.resume("BulkWorker.drain");
+        worker = jobs.resume("BulkMigrationWorker.drain");
     }
 
     @AfterEach

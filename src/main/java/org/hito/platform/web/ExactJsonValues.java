@@ -21,7 +21,7 @@ import tools.jackson.databind.node.TreeTraversingParser;
  * boolean, and a number to a date. Trees are exempt, because they hold stored data or answers that a form has validated.
  */
 @Component
-class StrictJsonConversions implements JsonMapperBuilderCustomizer {
+class ExactJsonValues implements JsonMapperBuilderCustomizer {
 
     private static final Set<Class<?>> TYPES = Set.of(Integer.class, Long.class, Boolean.class, LocalDate.class);
 

@@ -28,7 +28,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
  */
 @Component
 @Profile("demo")
-class DemoMercantileRegister implements DemoFeature {
+class DemoBusinessBase implements DemoFeature {
 
     private static final String INITIATIVE = "Energía Eléctrica";
     private static final String BY = "professional";
@@ -43,7 +43,7 @@ class DemoMercantileRegister implements DemoFeature {
     private final LoadExtract load;
     private final ChangeOrganisation change;
 
-    DemoMercantileRegister(
+    DemoBusinessBase(
             DemoInitiatives initiatives,
             InitiativeAccess access,
             Participation participation,

@@ -23,7 +23,7 @@ import org.springframework.stereotype.Component;
  * last 30 days. The alert cannot be dismissed.
  */
 @Component
-class ResetAdminAlerts implements PendingActions {
+class AdministratorResetAlerts implements PendingActions {
 
     private static final Duration SHOWN_FOR = Duration.ofDays(30);
     private static final int LIMIT = 5;
@@ -33,7 +33,7 @@ class ResetAdminAlerts implements PendingActions {
     private final DateFormatter dateFormatter;
     private final Clock clock;
 
-    ResetAdminAlerts(History history, People people, DateFormatter dateFormatter, Clock clock) {
+    AdministratorResetAlerts(History history, People people, DateFormatter dateFormatter, Clock clock) {
         this.history = history;
         this.people = people;
         this.dateFormatter = dateFormatter;
