@@ -4,8 +4,9 @@ import org.hito.audit.ChangeLog;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A command whose form edits an existing record. The form carries a {@link FormVersion}, and a stale one is not saved. This is all
- * that a form command needs. A hand-written form needs {@link InlineEdit}.
+ * Marks a command whose form edits an existing record. The form carries a {@link FormVersion}, so that it is rejected if
+ * somebody else has changed the record meanwhile. A form that is written by hand in a template, instead of in a form file,
+ * needs {@link InlineEdit}.
  */
 public interface Edit<S> {
 

@@ -14,7 +14,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Queues mails to contacts at once. The recipient is already known, and their consent replaces notification preferences. */
+/**
+ * Queues mails to the contacts of organisations. Contacts are not users and have no notification preferences, so the mail
+ * goes straight to the queue, with a link to withdraw consent.
+ */
 @Component
 class ContactMails implements ContactMail {
 

@@ -6,8 +6,8 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * Determines which of an initiative's documents a recused user may not read: those of each matter in whose latest round the
- * user is recused, and all documents if that applies to the newest matter.
+ * Determines which documents of an initiative a council member may not read because of a conflict of interest. A recusal
+ * in a matter's latest round hides that matter's documents. A recusal from the newest matter hides all documents.
  *
  * @param items the matters submitted about the initiative, oldest first
  */

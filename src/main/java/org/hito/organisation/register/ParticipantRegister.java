@@ -19,8 +19,8 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * The register of an initiative's participants. It merges the data from forms by name, and writes every change to the audit
- * log.
+ * Registers the organisations that forms name as participants of an initiative. Entries with the same organisation name
+ * are merged, and changes to their data are written to the audit log.
  */
 @Component
 public class ParticipantRegister {

@@ -13,7 +13,10 @@ import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Handles the task in which the author closes a finding or returns it with what is missing. */
+/**
+ * Handles the task in which the auditor who wrote a finding reviews the answer to it, and closes the finding or sends it
+ * back.
+ */
 @Component
 @Irreversible(value = "confirm.close-finding", field = "decision", option = "CLOSE")
 class JudgeAnswerHandler implements FormHandler<JudgeAnswerForm> {

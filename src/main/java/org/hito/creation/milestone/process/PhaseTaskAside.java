@@ -18,7 +18,10 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Fills the side panel of a phase's task pages with the council's latest remarks and the answers given so far. */
+/**
+ * Adds to a phase's task pages the council's latest remarks, links to the forms completed so far, instructions and
+ * warnings.
+ */
 @Component
 class PhaseTaskAside implements TaskAside {
 
