@@ -49,9 +49,10 @@ class ModelLanguageTest {
 
     private static Set<String> reasonsIn(String language) throws IOException {
         Set<String> reasons = new TreeSet<>();
-        for (String module : List.of("actor", "creation", "project", "results")) {
-            reasons.addAll(read(module + "-reasons" + language).stringPropertyNames());
+        for (String module : List.of("organisation", "creation", "project", "results")) {
+            reasons.addAll(read(module + language).stringPropertyNames());
         }
+        reasons.removeIf(key -> !key.startsWith("reason."));
         return reasons;
     }
 

@@ -21,8 +21,8 @@ import org.hito.firms.event.FirmEvents;
 import org.hito.firms.event.Guest;
 import org.hito.firms.event.GuestAnswer;
 import org.hito.firms.event.InviteFirms;
+import org.hito.firms.event.NoteGuest;
 import org.hito.firms.event.PlanMeetings;
-import org.hito.firms.event.UpdateGuest;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.Ids;
@@ -152,7 +152,7 @@ class FirmEventPages {
         model.addAttribute("changes", commands.permits(ChangeFirmEvent.class, it));
         model.addAttribute("callsOff", commands.permits(CallOffFirmEvent.class, it));
         model.addAttribute("invites", commands.permits(InviteFirms.class, it));
-        model.addAttribute("notes", commands.permits(UpdateGuest.class, it));
+        model.addAttribute("notes", commands.permits(NoteGuest.class, it));
         model.addAttribute("corrects", commands.permits(RecordDeal.class, it));
         model.addAttribute("changed", changes.of(it.id()));
         model.addAttribute("tasks", tasks.about(it.id().toString()));

@@ -29,7 +29,7 @@ import org.hito.workflow.task.FormPrefill;
         operation = "encounterChange_noteGuest",
         notice = "encounter.note-guest.done")
 @CommandForm(title = "encounter.note-guest", branching = true)
-public class UpdateGuest implements FormCommand<FirmEvent, PageOf<Guest>> {
+public class NoteGuest implements FormCommand<FirmEvent, PageOf<Guest>> {
     private final GuestTable guests;
     private final MeetingTable meetings;
     private final FirmQuestions questions;
@@ -39,7 +39,7 @@ public class UpdateGuest implements FormCommand<FirmEvent, PageOf<Guest>> {
     private final CommunityCalendar calendar;
     private final Invitations invitations;
 
-    UpdateGuest(
+    NoteGuest(
             GuestTable guests,
             MeetingTable meetings,
             FirmQuestions questions,
