@@ -43,6 +43,10 @@ class ModelLanguageTest {
                                 + entry.getTextContent().strip().replace("\"", "")))
                 .collect(Collectors.toCollection(TreeSet::new));
 
+        // Java code uses these, not a table.
+        reasons.addAll(
+                List.of("reason.and", "reason.firm-eligibility.KIND_UNKNOWN", "reason.firm-eligibility.NO_IDENTITY"));
+
         assertThat(reasonsIn("")).isEqualTo(reasons);
         assertThat(reasonsIn("_en")).isEqualTo(reasons);
     }
