@@ -16,7 +16,7 @@ import org.springframework.transaction.annotation.Transactional;
 
 /** Updates a session's agenda item when its round ends. The round is locked; the session may not be. */
 @Component
-class AgendaStatusListener {
+class PointStatusListener {
 
     private final SessionTable table;
     private final SessionWriter writer;
@@ -25,7 +25,7 @@ class AgendaStatusListener {
     private final RoundList rounds;
     private final JdbcClient jdbc;
 
-    AgendaStatusListener(
+    PointStatusListener(
             SessionTable table,
             SessionWriter writer,
             SessionProcess token,
