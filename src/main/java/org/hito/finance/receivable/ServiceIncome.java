@@ -7,7 +7,7 @@ import org.hito.organisation.register.NormalisedNumbers;
 /**
  * An initiative's income from paid services, in one currency. It is not included in the totals of contributions.
  *
- * @param charged all that firms were to pay, without what was written off
+ * @param charged the total charged to firms, excluding write-offs
  * @param paid how much of it was paid
  * @param overdue how much is unpaid after its due date
  */
@@ -20,7 +20,7 @@ public record ServiceIncome(String currency, BigDecimal charged, BigDecimal paid
         overdue = NormalisedNumbers.number(overdue);
     }
 
-    /** What is still to be paid, overdue or not. */
+    /** The unpaid amount, whether overdue or not. */
     public BigDecimal due() {
         return NormalisedNumbers.number(charged.subtract(paid));
     }
