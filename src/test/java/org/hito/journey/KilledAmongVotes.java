@@ -172,8 +172,8 @@ class KilledAmongVotes {
         }
         assertThat(seen.path("tally").path("cast").asInt()).isEqualTo(cast);
         assertThat(castings(round)).doesNotHaveDuplicates().hasSize(cast);
-        boolean carried = seen.path("tally").path("votes").path("APPROVE").asInt() > COUNCIL.size() / 2;
-        assertThat(seen.path("status").asString()).isEqualTo(carried ? "CLOSED" : "OPEN");
+        // the demonstration's councils wait for everyone present, so a majority alone does not close the round
+        assertThat(seen.path("status").asString()).isEqualTo(cast == COUNCIL.size() ? "CLOSED" : "OPEN");
     }
 
     /** Returns the seats whose first ballot is in the audit log. */
