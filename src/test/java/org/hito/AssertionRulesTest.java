@@ -23,7 +23,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** AssertJ's {@code allMatch} and {@code allSatisfy} pass on an empty list, so the same chain must first rule that out. */
+/**
+ * Scans the test sources for AssertJ's {@code allMatch} and {@code allSatisfy}, which pass on an empty list. The same
+ * assertion chain must first check that the list is not empty.
+ */
 class AssertionRulesTest {
 
     private static final Pattern ON_ALL_ELEMENTS = Pattern.compile("allMatch|allSatisfy");

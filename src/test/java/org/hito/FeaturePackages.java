@@ -5,7 +5,10 @@ import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import java.util.Set;
 
-/** Assigns each class to its module's root package or to one of the packages directly below it. */
+/**
+ * Groups classes into ArchUnit slices for the architecture tests: one for each module's root package, and one for each
+ * package directly below it.
+ */
 final class FeaturePackages implements SliceAssignment {
 
     /** These subpackages count as part of the package around them. */

@@ -6,7 +6,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Compares the generated end of a manual page with its expected text. With {@code -Ddocs.write=true}, rewrites it first. */
+/**
+ * Asserts that the generated section at the end of a documentation page is up to date. With {@code -Ddocs.write=true},
+ * it rewrites that section first.
+ */
 public final class GeneratedDocs {
 
     private static final String MARKER = "<!-- Generated from here on. Do not edit. -->\n";

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which arguments start the server, and what all others print and return. */
+/** Tests the command line: which arguments start the server, and the output and exit code of all others. */
 class HitoCommandLineTest {
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();

@@ -22,7 +22,7 @@ import org.springframework.modulith.ApplicationModule;
 import org.springframework.modulith.core.ApplicationModules;
 import org.springframework.util.ClassUtils;
 
-/** Which modules a module may use, and where Camunda types may appear. */
+/** Checks the architecture rules, such as which modules a module may use and where Camunda types may appear. */
 @TestInstance(Lifecycle.PER_CLASS)
 class ModuleRulesTest {
 

@@ -13,7 +13,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** User-facing text and class names use the terms of src/docs/reference/glossary.md, not the ones that those replaced. */
+/**
+ * Checks that user-facing text and class names contain no obsolete term, such as "inbox" for the task list. The current
+ * terms are in {@code src/docs/reference/glossary.md}.
+ */
 class RetiredTermsTest {
 
     private static final Pattern SPANISH =

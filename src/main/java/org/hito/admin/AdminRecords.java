@@ -5,7 +5,10 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.springframework.stereotype.Component;
 
-/** Declares the events of administration: alarms, retries and data exports. */
+/**
+ * Declares the audit log events of administration: dismissing alarms, repairing failed process steps and exporting
+ * data.
+ */
 @Component
 class AdminRecords implements RecordDeclaration {
 

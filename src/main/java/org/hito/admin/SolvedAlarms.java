@@ -22,8 +22,9 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /**
- * Lists audit integrity alarms for administrators and auditors; templates use it as {@code @solvedAlarms}. Resolved alarms
- * are stored permanently, but each user can dismiss them from their own start page.
+ * Lists the open and resolved alarms about tampering with the audit log or the database records, for administrators and
+ * auditors. Templates use it as {@code @solvedAlarms}. Resolved alarms are stored permanently, but each user can
+ * dismiss them from their own start page.
  */
 @Component("solvedAlarms")
 public class SolvedAlarms implements EarlierFacts {

@@ -7,7 +7,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An {@link Annulment}, or the request for one.
+ * The result of annulling a record that was entered by mistake: the {@link Annulment}, or a pending request for it if a
+ * council must approve first.
  *
  * @param councilItem present only if the council was asked. The record then stays until the council approves
  * @param kept present only for an import of which records stay; at most 200

@@ -3,7 +3,7 @@ package org.hito.annulment;
 import java.util.UUID;
 
 /**
- * A record that stays although the import that brought it is annulled.
+ * An imported record that was not removed when its import was annulled (undone), and the reason.
  *
  * @param path its page
  * @param reason CHANGED, USED or REFUSED

@@ -17,8 +17,8 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Collects a transaction's audit entries and appends them to their chains just before the commit. After the commit, it notes
- * the new stream heads outside the database.
+ * The implementation of the audit log. It collects a transaction's entries and appends them to their hash chains just
+ * before the commit. After the commit, it saves each chain's latest hash in a file outside the database.
  */
 @Component
 class ChainedAuditLog implements AuditLog, AuditLog.EngineHistory {

@@ -32,7 +32,10 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Stores checkpoints as numbered, write-once files, together with their signing key. */
+/**
+ * Stores checkpoints (signed snapshots of the audit log's hashes) as numbered, write-once files, together with their
+ * signing key.
+ */
 final class CheckpointFiles {
 
     private static final int DIGITS = 8;

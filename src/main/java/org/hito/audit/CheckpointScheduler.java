@@ -10,9 +10,9 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Creates and publishes a checkpoint at startup, every hour and at shutdown, and verifies the audit log and the records
- * every hour. It logs an unclean shutdown, because the last entries before one are proved only by files that anyone with
- * write access could truncate.
+ * Creates and publishes a checkpoint (a signed snapshot of the audit log's hashes) at startup, every hour and at
+ * shutdown. It also runs the hourly tamper checks. It logs an unclean shutdown, because the last entries before one are
+ * proved only by files that anyone with write access could truncate.
  */
 @Component
 class CheckpointScheduler implements SmartLifecycle {

@@ -9,8 +9,8 @@ import org.hito.audit.CheckpointFiles.Reading;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * The database's record of the checkpoints stored outside it. It reveals a checkpoint folder that is empty or lacks the
- * latest files.
+ * Records in the database which checkpoint files (signed snapshots of the audit log's hashes) have been written, so
+ * that an empty checkpoint folder or the loss of its latest files is detected.
  */
 final class CheckpointTable {
 

@@ -14,8 +14,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the earliest checkpoints that cover given entries, so that the result never changes later. It uses binary search
- * over the full checkpoints, and reads the incremental ones between two of them in sequence, each only once.
+ * Finds the earliest checkpoints (signed snapshots of the audit log's hashes) that cover given audit entries. Taking
+ * the earliest ones means that the result never changes later. It uses binary search over the full checkpoints, and
+ * reads the incremental ones between two of them in sequence, each only once.
  */
 final class CoveringCheckpoints {
 

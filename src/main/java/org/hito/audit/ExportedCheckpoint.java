@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * A signed checkpoint in the form in which it is exported.
+ * A checkpoint (a signed snapshot of the audit log's hashes) in the form in which it is exported.
  *
  * @param content the file as it was written: statement, signature and public key
  * @param hash the SHA-256 (hex) of the statement, as signed minutes print it

@@ -9,7 +9,10 @@ import org.hito.platform.Sha256;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.ObjectMapper;
 
-/** Computes the hashes of the audit chain: {@code hash = SHA-256(prev || canonical JSON of the leaf)}, RFC 8785. */
+/**
+ * Computes the hashes that chain audit entries together: {@code hash = SHA-256(previous hash || leaf)}. The leaf is the
+ * entry's hashed content, as canonical JSON (RFC 8785).
+ */
 final class HashChain {
 
     private static final ObjectMapper JSON = new ObjectMapper();

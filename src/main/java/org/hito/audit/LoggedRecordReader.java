@@ -22,7 +22,10 @@ import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Reads the values that the audit log has for a kind of record. */
+/**
+ * Reads the values that the audit log recorded for one kind of record, so that the tamper check can compare them with
+ * the database table.
+ */
 final class LoggedRecordReader {
 
     private static final int ROWS_AT_A_TIME = 1_000;

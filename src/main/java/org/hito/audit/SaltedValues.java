@@ -14,9 +14,9 @@ import java.util.stream.Collectors;
 import org.hito.platform.Sha256;
 
 /**
- * Hashes each value of an audit entry with its own salt, so that one can be erased and the others still be proved. The leaf
- * contains the SHA-256 of all their hashes. The salts are concatenated in the order of the values, each prefixed by its
- * length. An erased value's hash replaces its salt.
+ * Hashes each value of an audit entry with its own salt, so that one value can be erased and the others still be
+ * verified. The hash chain covers only the SHA-256 of all these hashes. The salts are concatenated in the order of the
+ * values, each prefixed by its length; an erased value's hash replaces its salt.
  */
 final class SaltedValues {
 

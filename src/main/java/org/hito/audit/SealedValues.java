@@ -6,9 +6,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Values stored outside the audit log because their person may request their erasure. The entry contains only their
- * commitment, a salted hash. It proves the values to anyone who has them, and reveals nothing once the salt and values are
- * deleted.
+ * Personal data that are stored outside the audit log, because the person may request their erasure. The audit entry
+ * contains only a salted hash of them, called the commitment. It lets anyone who has the values verify them, and
+ * reveals nothing once the salt and the values are deleted.
  *
  * @param data the canonical JSON of the values
  * @param commitment the SHA-256 of salt and data, hex

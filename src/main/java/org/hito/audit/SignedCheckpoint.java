@@ -13,9 +13,9 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A parsed, signed checkpoint. Most are incremental: they list only the streams that changed since the previous one, and
- * refer to the last full one. The oldest checkpoints have no alarms, because they were signed without verifying earlier
- * ones.
+ * A parsed checkpoint file: a signed snapshot of the latest hash of the audit log's streams (hash chains). Most are
+ * incremental: they list only the streams that changed since the previous checkpoint, and refer to the last full one.
+ * Those in the oldest format have no list of alarms, because they were signed without verifying earlier ones.
  *
  * @param hash the SHA-256 (hex) of the statement
  */

@@ -24,10 +24,10 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.stereotype.Component;
 
 /**
- * Logs each stream's head after every commit, in files outside the database, until a checkpoint covers it. A line is written
- * after its transaction has committed, so every logged head exists in the database. A crash in between, or within a line,
- * loses only that line; the stream's next line covers both. The running application also remembers the heads, so deleting
- * lines together with their entries is detected.
+ * Appends the head (number and hash of the last entry) of each changed audit stream to a file after every commit. This
+ * makes a rewritten audit log detectable until the next signed checkpoint covers those entries. A line is written only
+ * after the commit, so every logged head exists in the database. A crash loses at most that line, and the stream's next
+ * line covers both. The heads are also held in memory, so deleting lines together with their entries is detected.
  */
 @Component
 class StreamHeadLog {

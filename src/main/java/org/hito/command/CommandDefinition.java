@@ -17,7 +17,8 @@ import org.springframework.http.ResponseEntity;
 import org.springframework.util.StringUtils;
 
 /**
- * A command together with everything that follows from its declaration.
+ * A command together with the metadata derived from its declaration: its page and API routes, the loader of the record
+ * that it acts on, and its response type.
  *
  * @param page null if only the API offers the command
  * @param responseType the type of the API response, or null if it has no body

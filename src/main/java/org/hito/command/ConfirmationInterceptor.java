@@ -16,8 +16,8 @@ import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /**
- * Shows the {@link Confirmation} of button commands, input commands and controller methods. Form pages show it themselves, after they have
- * validated the answers and stored the files.
+ * Intercepts a POST from a web page to an irreversible command or controller method, and shows the {@link Confirmation}
+ * page first. Commands with a form page show it themselves, after they have validated the answers and stored the files.
  */
 @Component
 class ConfirmationInterceptor implements HandlerInterceptor, WebMvcConfigurer {

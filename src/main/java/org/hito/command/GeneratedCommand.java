@@ -3,7 +3,8 @@ package org.hito.command;
 import java.util.List;
 
 /**
- * A command that a declaration builds, and that therefore has no annotated class of its own.
+ * A command that is built in code at startup, together with its route. Unlike other commands, it has no annotated class
+ * of its own.
  *
  * @param result its package decides under which subject the OpenAPI document lists the command
  */

@@ -3,7 +3,7 @@ package org.hito.command;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A command with a few fields that are part of another page.
+ * A command that takes a few input fields. They are embedded in another page, so it has no form page of its own.
  *
  * @param <I> a record that is read from the JSON body, or from the page's parameters of the same names
  */

@@ -7,7 +7,8 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 
 /**
- * Makes pages explain the effect and ask before they run a command, a task's form handler or a controller method. The API does not ask.
+ * Marks a command, a task's form handler or a controller method that cannot be undone. The web pages explain its effect
+ * and ask for confirmation first; the REST API does not.
  */
 @Documented
 @Inherited

@@ -3,7 +3,7 @@ package org.hito.command;
 import org.hito.platform.ProblemException;
 import org.springframework.http.HttpStatus;
 
-/** The {@code If-Match} header does not name the record's current version. */
+/** Thrown when the {@code If-Match} header does not name the record's current version. It results in HTTP 412. */
 final class PreconditionFailed extends ProblemException {
 
     PreconditionFailed() {

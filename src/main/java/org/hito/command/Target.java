@@ -13,7 +13,7 @@ import org.springframework.util.MultiValueMap;
 import org.springframework.web.servlet.HandlerMapping;
 import org.springframework.web.util.UriComponentsBuilder;
 
-/** The path variables and request parameters that identify a command's subject. */
+/** The path variables and request parameters that identify the record on which a command acts. */
 public record Target(Map<String, String> variables, MultiValueMap<String, String> parameters) {
 
     /** For commands that act on no record. */

@@ -2,7 +2,10 @@ package org.hito.command;
 
 import org.jspecify.annotations.Nullable;
 
-/** A command with a PUT or PATCH route. Hito derives the record's ETag from its state and checks {@code If-Match}. */
+/**
+ * Adds optimistic locking to a command with a PUT or PATCH route. Hito derives the record's ETag from its state and
+ * checks {@code If-Match}.
+ */
 public interface Versioned<S> {
 
     /**

@@ -13,7 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** Checks that a timer follows the real deadline, not the engine's copy of it. */
+/**
+ * Checks that a Camunda timer that fires too early does not close a council vote, and is rescheduled to the vote's real
+ * deadline.
+ */
 @HitoTest
 class EarlyTimerTest {
 

@@ -16,8 +16,8 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.web.servlet.MockMvc;
 
 /**
- * Checks that a job that has failed its last retry blocks its matter, and that both administrators and waiting users are
- * informed.
+ * Checks that when a Camunda job fails its last retry, the administrators and the users waiting for it are informed,
+ * and that an administrator can retry it.
  */
 @HitoTest
 class IncidentTest {

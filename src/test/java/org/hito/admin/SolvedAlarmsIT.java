@@ -31,7 +31,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Checks that the start page shows only the last few resolved alarms, until the user dismisses them. */
+/** Checks that the start page shows only the last few resolved tampering alarms, until the user dismisses them. */
 @DemoTest
 class SolvedAlarmsIT {
 

@@ -32,7 +32,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
 
-/** A task that cannot go on blocks only itself, and an administrator can retry, reassign or skip it. */
+/** Checks that a failed process task blocks nothing else, and that an administrator can retry, reassign or skip it. */
 class StepIncidentsIT extends ReleaseTestBase {
 
     private static final JsonMapper JSON = JsonMapper.shared();

@@ -45,7 +45,10 @@ import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilde
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Enters, corrects and annuls a record of every type, and finds everything as it was before. */
+/**
+ * For every type of record that can be annulled: enters one by mistake, corrects it and annuls it, then checks that
+ * only its history remains.
+ */
 @HitoTest
 class EveryRecordTypeTest {
 

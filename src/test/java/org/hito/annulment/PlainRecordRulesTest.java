@@ -18,7 +18,10 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ApplicationContext;
 import tools.jackson.databind.JsonNode;
 
-/** The rules of single record types that {@link EveryRecordTypeTest} does not cover. */
+/**
+ * Tests the correction and annulment rules that are specific to one type of record, such as comments.
+ * {@link EveryRecordTypeTest} covers the common rules.
+ */
 @HitoTest
 class PlainRecordRulesTest {
 

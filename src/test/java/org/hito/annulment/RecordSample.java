@@ -10,8 +10,8 @@ import org.hito.finance.MoneyScene;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How {@link EveryRecordTypeTest} enters one type of record by mistake. It finds the implementations on the class path, and needs
- * one for each type that can be annulled.
+ * A test fixture that enters one type of record by mistake, for {@link EveryRecordTypeTest} to correct and annul. That
+ * test finds the implementations on the class path, and needs one for each type that can be annulled.
  */
 public interface RecordSample {
 

@@ -48,7 +48,10 @@ import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** An invented questionnaire is loaded and answered through the routes. */
+/**
+ * Uploads a sample assessment questionnaire over HTTP, and checks the answers that are computed from an initiative's
+ * records.
+ */
 @HitoTest
 class AssessmentTest {
 

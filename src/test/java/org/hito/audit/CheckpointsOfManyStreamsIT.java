@@ -22,7 +22,10 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Checks that with many audit streams, incremental checkpoints detect the same tampering and take no more space. */
+/**
+ * Repeats the tests of the audit log's signed checkpoints with many audit streams (hash chains). It also checks that an
+ * incremental checkpoint does not grow with the number of streams.
+ */
 class CheckpointsOfManyStreamsIT extends CheckpointsTest {
 
     private static final int MANY = 60;

@@ -21,8 +21,8 @@ import org.hito.testing.TestPostgres;
 import org.junit.jupiter.api.Test;
 
 /**
- * A column of a table of records is either compared with the audit log, as {@link RecordTamperingIT} tests, or listed here as an
- * exception that {@code auditing.md} names.
+ * Checks that every column of the tables that store records is either compared with the audit log, or listed both here
+ * and in {@code auditing.md} as an exception. {@link RecordTamperingIT} tests the comparison itself.
  */
 public class ComparedColumnsTest {
 

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.dao.DataAccessException;
 
 /**
- * Checks that erasing one value leaves the others provable, in current entries and in those with a single commitment to all
- * values.
+ * Checks that after one value of an audit entry is erased, the others can still be verified. It covers the current
+ * format, with one hash per value, and the older one, with a single hash for all values.
  */
 class EraseValuesTest {
 

@@ -6,7 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** Forges rows one statement at a time, takes each back, and says which the comparison has missed. */
+/**
+ * A test utility that runs SQL statements that tamper with rows, rolls each back, and returns those that the comparison
+ * with the audit log did not detect.
+ */
 public final class Forgeries {
 
     private Forgeries() {}

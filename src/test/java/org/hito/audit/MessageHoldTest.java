@@ -22,7 +22,10 @@ import org.springframework.test.context.event.ApplicationEvents;
 import org.springframework.test.context.event.RecordApplicationEvents;
 import org.springframework.test.web.servlet.MockMvc;
 
-/** A restored copy sends no mail and no checkpoint until it is confirmed. {@code WebhooksTest} covers webhooks. */
+/**
+ * Checks that an installation restored from a backup sends no mail and no audit log checkpoint until an administrator
+ * confirms that it is the live one. {@code WebhooksTest} covers webhooks.
+ */
 @MailTest
 @RecordApplicationEvents
 class MessageHoldTest {

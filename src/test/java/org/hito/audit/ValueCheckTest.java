@@ -11,7 +11,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Checks that the data stored beside an entry's values, which no value's hash covers, are verified too. */
+/**
+ * Checks that changes to an audit entry's salts, or to the JSON text around its values, are detected although they
+ * alter no value.
+ */
 class ValueCheckTest {
 
     private static final String DATA = "{\"grounds\":\"good\",\"vote\":\"APPROVE\"}";

@@ -8,7 +8,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 
-/** The HTTP client that calls both Hito's REST API and the engine's. */
+/** The HTTP client with which the benchmarks call both Hito's REST API and Camunda's. */
 final class Caller {
 
     private static final int OK = 200;

@@ -14,8 +14,8 @@ import org.hito.journey.ReadyTasks.Ready;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Task completion by REST. Hito authenticates, checks permissions, validates and writes the audit log; the engine's REST API stores
- * the same fields as variables, or two short variables.
+ * Benchmarks completing tasks through Hito's REST API against Camunda's own. Hito authenticates, checks permissions,
+ * validates and writes the audit log; Camunda only stores the same fields as variables, or two short variables.
  */
 final class Completions {
 

@@ -15,8 +15,8 @@ import org.hito.journey.ReadyTasks;
 import org.hito.journey.ReadyTasks.Ready;
 
 /**
- * Compares two instances on one database with two instances on a database each. Both pairs share the cores and the PostgreSQL
- * server, so the ratio shows only the cost of sharing the data.
+ * Benchmarks task completion on two Hito instances that share a database, against two that have a database each. Both
+ * pairs share the cores and the PostgreSQL server, so the ratio shows only the cost of sharing the data.
  */
 final class Copies implements AutoCloseable {
 

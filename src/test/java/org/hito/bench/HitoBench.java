@@ -14,9 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.springframework.util.FileSystemUtils;
 
 /**
- * Measures all performance targets in one table. It compares Hito with the engine's own REST API, with a bare starter, and
- * with itself on the demonstration data alone. Servers run in separate processes, and they and their data are removed
- * afterwards.
+ * Runs the benchmarks of all performance targets and prints one table. It compares Hito with the engine's own REST API,
+ * with a bare starter, and with itself on the demonstration data alone. Servers run in separate processes, and they and
+ * their data are removed afterwards.
  */
 class HitoBench {
 

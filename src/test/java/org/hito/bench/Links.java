@@ -17,7 +17,9 @@ import java.util.stream.Collectors;
 import org.hito.bench.data.GrowingPages.Page;
 import org.springframework.web.util.HtmlUtils;
 
-/** Finds pages by following links, because a hand-written list would miss some. */
+/**
+ * Crawls the application's links to find the pages to test or benchmark, because a hand-written list would miss some.
+ */
 public final class Links {
 
     /** Returns the page, if the reader may open it. */

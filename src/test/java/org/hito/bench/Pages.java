@@ -10,7 +10,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.hito.bench.Row.Aim;
 
-/** Compares each main page on the large data with the same page on data that just fill its lists. The demonstration is shown beside them. */
+/**
+ * Benchmarks each main page on a large database, against the same page on a database that is just large enough to fill
+ * its lists. The times on the small demonstration data are reported too.
+ */
 final class Pages {
 
     private static final Aim AIM = Aim.atMost(1.5);

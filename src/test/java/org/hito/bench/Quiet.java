@@ -11,7 +11,10 @@ import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.hito.platform.database.ServedDatabase;
 
-/** Waits for two idle cores, so that a server's background work after its data have grown is not measured as page time. */
+/**
+ * Makes a benchmark wait until the CPU and the database are idle, so that a server's background work after a bulk load
+ * is not measured as page time.
+ */
 final class Quiet {
 
     /** The idle threshold, as a share of all cores. Polling itself uses a little. */

@@ -8,8 +8,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /**
- * Multiplies the record that was entered last, with its audit entry. The copies have ids of their own and are spread
- * over ten years. Their entries are not chained or signed, which a page does not check.
+ * Fills a list for a benchmark by copying one table row, with its audit entry, many times. The copies have their own
+ * ids and dates spread over ten years. Their audit entries are not chained or signed, which pages do not check.
  */
 final class RecordCopies {
 

@@ -22,7 +22,10 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Counts the SQL round trips of the two commands that users wait for. The count is exact, so one more fails the test. */
+/**
+ * Counts the SQL round trips of completing a task and of casting a ballot. The limits are exact, so one more round trip
+ * fails the test.
+ */
 @DemoTest
 @Import(RoundTrips.class)
 @OwnContext("counts round trips in the data source")

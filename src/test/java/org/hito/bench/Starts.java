@@ -6,7 +6,10 @@ import java.util.List;
 import org.hito.bench.Row.Aim;
 import org.hito.bench.bare.BareStarter;
 
-/** Compares the restart time of the jar with that of a bare starter, each with existing data. */
+/**
+ * Benchmarks Hito's restart time against that of a minimal Spring Boot application with Camunda, each with an existing
+ * database.
+ */
 final class Starts {
 
     private static final int TURNS = 3;

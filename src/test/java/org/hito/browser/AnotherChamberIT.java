@@ -35,9 +35,10 @@ import org.springframework.test.web.servlet.MockMvc;
 import tools.jackson.databind.JsonNode;
 
 /**
- * An invented chamber in Caldas goes from an empty installation to an approved milestone, and corrects its mistakes on the way. It uses
- * only pages, mails and the command line, except that {@link ChamberMistakes} enters its wrong records through the API.
- * Its administrator is also its director and, in the end, its secretary.
+ * An end-to-end test in which a fictitious chamber of commerce goes from an empty installation to an initiative's first
+ * approved milestone, and corrects its mistakes on the way. It uses only pages, mails and the command line, except that
+ * {@link ChamberMistakes} enters its wrong records through the API. Its administrator is also its director and, in the
+ * end, its secretary.
  */
 @ExtendWith(Browsers.class)
 @MailTest

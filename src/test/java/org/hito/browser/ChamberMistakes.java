@@ -18,8 +18,8 @@ import org.springframework.mock.web.MockMultipartFile;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The director of the invented chamber makes the usual mistakes, and puts each of them right. She enters most wrong records through the
- * REST API. She corrects and annuls them all on pages.
+ * The steps of {@code AnotherChamberIT} in which an initiative's director makes typical mistakes and fixes them. She
+ * enters most wrong records through the REST API, and corrects or annuls them all on the web pages.
  */
 final class ChamberMistakes {
 

@@ -17,7 +17,10 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** Council members vote and recuse themselves in a browser, and the secretary calls the body again when no voter is left. */
+/**
+ * Tests council voting in a browser: members vote or declare a conflict of interest, and the secretary calls a new vote
+ * when no voter is left.
+ */
 @BrowserTest
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class CouncilInBrowserIT {

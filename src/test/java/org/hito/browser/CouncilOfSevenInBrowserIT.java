@@ -24,9 +24,9 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * A council of seven meets on three milestones, on phones, by touch and keyboard. One member is recused, one represented and
- * one late. One item is approved with two conditions, one is returned and one lacks a quorum. The minutes record this and
- * are signed twice.
+ * Tests a session in which a council of seven votes on three milestones, in phone browsers, by touch and keyboard. One
+ * member is recused, one represented and one late. One item is approved with two conditions, one is returned and one
+ * lacks a quorum. The minutes record this and are signed twice.
  */
 @BrowserTest
 class CouncilOfSevenInBrowserIT {

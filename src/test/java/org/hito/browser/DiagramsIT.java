@@ -21,7 +21,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 
-/** Diagrams keep the BPMN notation in both themes, and open readable. */
+/**
+ * Checks in a browser that process diagrams keep the BPMN notation in the light and dark themes, and that their labels
+ * are readable.
+ */
 @ExtendWith(Browsers.class)
 class DiagramsIT extends ReleaseTestBase {
 

@@ -16,7 +16,10 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** The import flow: upload, correct the columns, answer questions, preview and confirm. */
+/**
+ * Tests a spreadsheet import in a browser: uploading, correcting the column mapping, answering questions, previewing
+ * and confirming.
+ */
 @BrowserTest
 class ImportInBrowserIT {
 

@@ -20,7 +20,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
-/** Has its own context, because it delivers mail and moves the clock. */
+/**
+ * Checks in a phone browser that a council member gets from the invitation mail of a session to a cast vote in three
+ * taps. It has its own Spring context, because it delivers mail and moves the clock.
+ */
 @ExtendWith(Browsers.class)
 @MailTest
 class InvitationToVoteIT {

@@ -15,7 +15,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** The shared list on a phone, and without script. */
+/** Tests the list component that many pages share, in a phone browser and without JavaScript. */
 @DemoTest
 @ExtendWith(Browsers.class)
 class ListsIT {

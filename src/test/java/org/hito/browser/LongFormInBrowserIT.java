@@ -11,7 +11,10 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** Tests the longest form of phase I: part by part, prefilled with earlier answers, and returning to the part with an error. */
+/**
+ * Tests long, multi-step forms in a browser: typed input is preserved, earlier answers are prefilled, and an error
+ * leads back to its step.
+ */
 @BrowserTest
 class LongFormInBrowserIT {
 

@@ -15,7 +15,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The bpmn.io editors work under the content security policy, whose violations fail {@link Visitor#mustBeSound}. */
+/**
+ * Tests the bpmn.io editors for processes, forms and decision tables in a browser. They must work under the content
+ * security policy, whose violations fail {@link Visitor#mustBeSound}.
+ */
 @ExtendWith(Browsers.class)
 class ModelEditorsIT extends ReleaseTestBase {
 

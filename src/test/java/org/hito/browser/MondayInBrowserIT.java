@@ -13,7 +13,10 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** What a director asks on a Monday morning is answered by the start page, or within three clicks of it. */
+/**
+ * Checks in a browser that a director's routine questions, such as which initiatives are late, are answered on the
+ * start page or within three clicks of it.
+ */
 @BrowserTest
 class MondayInBrowserIT {
 

@@ -9,8 +9,8 @@ import org.hito.testing.As;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * Takes an operating initiative through its years as its director, an adviser and the council, using only the links on the
- * pages.
+ * Browser test steps for the yearly cycle of a running initiative, acting as its director, an adviser and the council.
+ * They use only the links on the pages.
  */
 final class OperatingYears {
 

@@ -18,7 +18,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
 
-/** A chamber changes its process from draft to migration in the browser, with no restart and no file access. */
+/**
+ * Checks that an administrator can customise a process model entirely in the browser, from the draft to migrating
+ * running instances, with no restart and no file access.
+ */
 @ExtendWith(Browsers.class)
 class OwnProcessIT extends ReleaseTestBase {
 

@@ -17,7 +17,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** Unfolds the parts of an initiative's pages in a browser. */
+/** Tests the collapsible sections of an initiative's pages in a browser. */
 @BrowserTest
 class PagePartsIT {
 

@@ -18,7 +18,10 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** An auditor downloads a proof in three clicks, and the proof's own page verifies it offline. */
+/**
+ * Checks in a browser that an auditor can download the proof of a council decision (a ZIP file) in three clicks, and
+ * that the HTML page inside it verifies it offline.
+ */
 @BrowserTest
 class ProofInBrowserIT {
 

@@ -10,7 +10,10 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** Tests the main use cases of the other roles in a browser. */
+/**
+ * Tests one typical activity each of an auditor, a director, an administrator, a team member and an adviser in a
+ * browser.
+ */
 @BrowserTest
 class RolesInBrowserIT {
 

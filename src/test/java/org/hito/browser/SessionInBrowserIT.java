@@ -11,8 +11,8 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * Holds a session from a phone, by touch and keyboard: convening, ordering the agenda, opening, voting by device and by show
- * of hands, counting, closing, and signing the minutes twice.
+ * Tests a whole council session in a phone browser: convening, editing the agenda, opening, voting by device and by
+ * show of hands, counting, closing, and signing the minutes twice.
  */
 @BrowserTest
 class SessionInBrowserIT {

@@ -22,7 +22,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.util.MultiValueMap;
 
-/** Two people open the same edit form, and the second one saves after the first. */
+/** Tests edit conflicts: two people open the same edit form, and the second one saves after the first. */
 @HitoTest
 class StaleFormsTest {
 

@@ -27,7 +27,10 @@ import org.springframework.web.bind.annotation.RequestMethod;
 import org.springframework.web.method.HandlerMethod;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 
-/** Every route that changes something belongs to a command, or says why it does not. */
+/**
+ * Checks that every HTTP route that changes data belongs to a {@code Command}, or is annotated with the reason why it
+ * does not.
+ */
 @HitoTest
 class CommandRoutesTest {
 

@@ -43,7 +43,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Every PUT and PATCH honours If-Match. A new route fails the first test until it is exercised there. */
+/**
+ * Checks that every PUT and PATCH route honours {@code If-Match}. A new route fails the first test until it is
+ * exercised there.
+ */
 @HitoTest
 class ConditionalWritesTest {
 

@@ -17,7 +17,10 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.core.env.ConfigurableEnvironment;
 
-/** The commands that work on an installation's data without starting the application. They read the same settings as the server. */
+/**
+ * Implements the command-line commands that run without starting the application, such as making, checking and
+ * restoring a backup. They read the same settings as the server.
+ */
 public final class BackupCommands {
 
     private final ConfigurableEnvironment settings;

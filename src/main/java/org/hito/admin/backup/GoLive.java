@@ -11,7 +11,10 @@ import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.springframework.http.HttpStatus;
 
-/** Confirms that a restored copy is now the live installation, which lets it send its waiting and future messages. */
+/**
+ * An administrator confirms that an installation restored from a backup is now the live one. Until then it sends no
+ * mail or other messages; afterwards it sends those that were waiting too.
+ */
 @CommandRoute(
         name = "go-live",
         summary = "Confirm that a restored copy is the live installation, so that it sends messages",

@@ -26,9 +26,10 @@ import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Runs the application's own {@link RecordCheck} on a restored database, without starting the application, which would run timers and
- * send mail. A bare bean factory knows all components and creates only those that the comparison calls. So the comparison may use JDBC,
- * JSON and settings, but no bean of Spring Boot's auto-configuration, such as the process engine or a Spring Data repository.
+ * Compares the records of a restored database with its audit log, using {@link RecordCheck}. It does not start the
+ * application, which would run timers and send mail; a plain bean factory creates only the beans that the check calls.
+ * So the check may use JDBC, JSON and settings, but no auto-configured bean, such as the process engine or a Spring
+ * Data repository.
  */
 final class RecordComparison {
 

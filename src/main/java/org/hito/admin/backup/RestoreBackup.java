@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
- * Restores a backup: replaces the current rows and checkpoints with those of the backup, and records the restore in the
- * audit log.
+ * Restores a backup: replaces the database contents and the audit log's signed checkpoint files with those of the
+ * backup, and records the restore in the audit log.
  */
 final class RestoreBackup {
 

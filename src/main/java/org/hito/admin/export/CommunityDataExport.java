@@ -28,8 +28,8 @@ import org.springframework.transaction.event.TransactionalEventListener;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Exports all of the community's data for an administrator, and logs each export in the audit log. For the page, the file is
- * prepared first, one at a time, and is available for an hour.
+ * Exports all data of this installation as a ZIP file for an administrator, and records each export in the audit log.
+ * An export requested on the web page is written in the background, one at a time, and can be downloaded for an hour.
  */
 @Component
 public class CommunityDataExport {

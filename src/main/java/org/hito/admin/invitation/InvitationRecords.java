@@ -6,7 +6,7 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.springframework.stereotype.Component;
 
-/** Declares the record type of invitations and of uploaded lists of people to invite. */
+/** Declares the tables and audit log events of user invitations and of uploaded lists of people to invite. */
 @Component
 class InvitationRecords implements RecordDeclaration {
 

@@ -19,7 +19,10 @@ import org.hito.identity.invitation.WithdrawPersonInvitation;
 import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;
 
-/** Withdraws the invitations of an annulled list. People who have accepted theirs keep their accounts. */
+/**
+ * Withdraws the invitations that were sent from an uploaded list of people, when that import is annulled. People who
+ * have already accepted keep their accounts.
+ */
 @Component
 class InvitationReversal implements ImportReversal {
 

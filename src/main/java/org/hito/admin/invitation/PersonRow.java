@@ -13,7 +13,9 @@ import org.hito.spreadsheet.table.Sheet;
 import org.hito.spreadsheet.value.MailCell;
 import org.hito.spreadsheet.value.NoValue;
 
-/** Reads one person from a row of a list. */
+/**
+ * Reads a person's name, email addresses, roles and council seat from one row of an uploaded list of people to invite.
+ */
 record PersonRow(MappedSheet sheet, Sheet.Line line) {
 
     /** The name, with each part once. */

@@ -18,7 +18,7 @@ import org.hito.platform.Permission;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 
-/** Ends a retention hold. */
+/** An administrator ends a retention hold, which blocked the erasure of data during a legal case. */
 @CommandRoute(
         name = "lift-retention-hold",
         summary = "Lift a retention hold",

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Lists the tasks that only one person can do, for the administrator who closes that account. It omits the tasks' subjects,
- * which administrators may not see.
+ * Lists the open tasks that only a given person can do, for the administrator who is about to close that person's
+ * account. It gives only each task's name and due date, because administrators may not see what a task is about.
  */
 @Component("soleAssigneeTasks")
 public class SoleAssigneeTasks {

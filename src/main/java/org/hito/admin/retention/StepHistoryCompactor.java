@@ -14,8 +14,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Compacts the step history of processes that ended long ago, in small batches so that it blocks no user. All data that Hito
- * reads from it are preserved.
+ * A scheduled job that archives the Camunda history of processes that ended long ago, to save database space. It works
+ * in small batches so that it blocks no user. All data that Hito reads from that history are preserved.
  */
 @Component
 class StepHistoryCompactor {

@@ -3,7 +3,10 @@ package org.hito.annulment.batch;
 import java.util.Set;
 import java.util.UUID;
 
-/** Requires the council's approval for the annulment of some imports. It is called for imports of every kind. */
+/**
+ * Lets a module require a council vote before one of its data imports is annulled (undone). It is called for imports of
+ * every kind.
+ */
 public interface ImportApproval {
 
     /** Whether only the council can annul the import. */

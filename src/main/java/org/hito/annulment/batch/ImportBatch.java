@@ -7,7 +7,7 @@ import org.hito.audit.AuditStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A confirmed import.
+ * One import of a file or pasted text that a user has confirmed. Its records can be annulled (undone) together.
  *
  * @param kind the name of its {@link ImportKind}
  * @param initiative null if its records belong to the whole community

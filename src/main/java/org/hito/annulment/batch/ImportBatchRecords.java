@@ -9,7 +9,7 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.springframework.stereotype.Component;
 
-/** Declares confirmed imports. */
+/** Declares the tables, audit log events and page of the data imports that users have confirmed. */
 @Component
 class ImportBatchRecords implements RecordDeclaration {
 

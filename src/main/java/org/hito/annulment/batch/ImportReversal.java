@@ -7,8 +7,9 @@ import java.util.UUID;
 import org.hito.annulment.Annullable;
 
 /**
- * Reverses the imported items of one type. A type needs such a bean if it replaces values, has no {@link Annullable}, or comes in such
- * numbers that it must be annulled in bulk. All others get {@link ImportedRecordAnnuller}.
+ * Undoes the imported records of one type when a data import is annulled. A type needs such a bean if its import
+ * overwrites values, if it has no {@link Annullable}, or if its records are too many to annul one by one. All other
+ * types use {@link ImportedRecordAnnuller}.
  */
 public interface ImportReversal {
 

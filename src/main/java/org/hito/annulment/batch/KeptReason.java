@@ -1,6 +1,6 @@
 package org.hito.annulment.batch;
 
-/** Why a record stays although its import is annulled. */
+/** The reason why an imported record was not removed when its import was annulled (undone). */
 public enum KeptReason {
     /** The record has been corrected since. */
     CHANGED,

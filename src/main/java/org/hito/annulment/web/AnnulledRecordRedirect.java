@@ -18,7 +18,10 @@ import org.springframework.web.servlet.HandlerExceptionResolver;
 import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.view.RedirectView;
 
-/** Sends an old link to the page of an annulled record on to its annulment, if the user may read that. Others still get 404. */
+/**
+ * Redirects a request for the page of an annulled record to the page that explains the annulment, if the user may read
+ * it. Other users still get 404.
+ */
 @Component
 @Order(Ordered.HIGHEST_PRECEDENCE)
 class AnnulledRecordRedirect implements HandlerExceptionResolver {

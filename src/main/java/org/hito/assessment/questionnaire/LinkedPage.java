@@ -3,7 +3,10 @@ package org.hito.assessment.questionnaire;
 import java.util.Locale;
 import java.util.UUID;
 
-/** The pages that an item can offer as evidence. Each opens for the team and for auditors in every phase. */
+/**
+ * The pages of an initiative that an item of an assessment questionnaire can link to as evidence. The initiative's team
+ * and auditors can open each of them in every phase.
+ */
 public enum LinkedPage {
     ACTORS("menu.initiative.actors"),
     COMMITMENTS("commitment.title"),

@@ -12,7 +12,10 @@ import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.springframework.stereotype.Component;
 
-/** Declares loaded questionnaires. The audit log has the hash of each file instead of its content. */
+/**
+ * Declares how the assessment questionnaires that administrators upload are audited and searched. The audit log has the
+ * hash of each file instead of its content.
+ */
 @Component
 class QuestionnaireRecords implements RecordDeclaration {
 

@@ -32,7 +32,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.util.ConcurrentReferenceHashMap;
 
-/** The built-in questionnaire and those that administrators have loaded. They hold no data of any initiative. */
+/**
+ * Stores and loads the questionnaires against which initiatives are assessed: the built-in one and those that
+ * administrators have uploaded. They contain no data of any initiative.
+ */
 @Component
 public class Questionnaires implements SubjectLoader<QuestionnaireSummary> {
 

@@ -10,7 +10,8 @@ import org.hito.platform.SearchPatterns;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A condition on one column. It is evaluated in Java, so nothing from a questionnaire reaches SQL.
+ * A condition on one column, by which an item of an assessment questionnaire selects rows. It is evaluated in Java, so
+ * nothing from a questionnaire reaches SQL.
  *
  * @param operands each a text, a number, a boolean, a date, or a period that is counted from today
  */

@@ -13,7 +13,10 @@ import org.hito.platform.web.SearchableMessageSource;
 import org.springframework.stereotype.Component;
 import org.springframework.util.function.SingletonSupplier;
 
-/** The live tables that questionnaires can use. A new record type appears here when it declares one. */
+/**
+ * Lists the live tables (flat reporting tables) that assessment questionnaires can query. A table that a module
+ * declares appears here automatically.
+ */
 @Component
 public class SourceTables {
 

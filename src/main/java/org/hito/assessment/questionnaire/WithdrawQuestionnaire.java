@@ -8,7 +8,7 @@ import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.springframework.http.HttpStatus;
 
-/** An administrator withdraws a loaded questionnaire. Its to-dos remain. */
+/** An administrator withdraws an uploaded assessment questionnaire. The to-dos that were created from it remain. */
 @CommandRoute(
         name = "withdraw-questionnaire",
         summary = "Withdraw a questionnaire",

@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Decides which runs of a process the current user's statistics count, and how exact they are. */
+/**
+ * Decides which process instances are included in the statistics that the current user sees, and whether the numbers
+ * are exact or anonymised.
+ */
 @Component
 public class PerformanceScope {
 

@@ -13,9 +13,9 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Scans audit streams for red flags and stores the matches, so that lists need not scan everything. Entries never change and
- * a red flag depends only on earlier ones, so only new entries are scanned. Later changes to the directory of organisations
- * take effect in the next full scan.
+ * Scans the audit log for red flags (entries that auditors should examine) and stores the matches, so that lists need
+ * not scan everything. Entries never change and a red flag depends only on earlier ones, so only new entries are
+ * scanned. Later changes to the directory of organisations take effect in the next full scan.
  */
 @Component
 class RedFlagScanner {

@@ -8,8 +8,8 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /**
- * Scans new audit entries for red flags every hour, so that auditors do not have to wait. Rescans all entries after each
- * start and once a day.
+ * Scans new audit entries for red flags (entries that auditors should examine) every hour, so that auditors do not have
+ * to wait. Rescans all entries after each start and once a day.
  */
 @Component
 class RedFlagScheduler {

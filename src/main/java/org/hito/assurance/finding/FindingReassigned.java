@@ -3,7 +3,7 @@ package org.hito.assurance.finding;
 import java.util.UUID;
 
 /**
- * The event that a finding was reassigned.
+ * The event that an auditor's finding was reassigned to another person, who must now answer it.
  *
  * @param from the previous owner
  * @param to the new owner

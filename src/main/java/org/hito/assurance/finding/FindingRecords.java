@@ -23,7 +23,7 @@ import org.hito.identity.Role;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Declares auditors' findings and the answers to them. */
+/** Declares how auditors' findings and their answers are audited, searched and reported. */
 @Component
 class FindingRecords implements RecordDeclaration {
 

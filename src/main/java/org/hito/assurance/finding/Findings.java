@@ -16,7 +16,10 @@ import org.hito.platform.past.AsOfReader;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Loads findings. Auditors can read all of them; other users only those that they own or have answered. */
+/**
+ * Loads findings: auditors' requests for an explanation or correction. Auditors can read all of them; other users only
+ * those that are assigned to them or that they have answered.
+ */
 @Component
 public class Findings implements SubjectLoader<Finding> {
 
@@ -36,7 +39,7 @@ public class Findings implements SubjectLoader<Finding> {
         return table.page(reader.has(Role.AUDITOR) ? null : reader.id(), after, limit);
     }
 
-    /** The same for the list page. */
+    /** The findings that the current user may read, as the data source of the list page. */
     public SqlSource<Finding> source() {
         PersonView reader = people.current();
         return table.source(reader.has(Role.AUDITOR) ? null : reader.id());

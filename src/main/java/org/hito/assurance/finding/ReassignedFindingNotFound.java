@@ -3,8 +3,8 @@ package org.hito.assurance.finding;
 import org.hito.platform.NotFound;
 
 /**
- * Thrown when a previous owner opens a finding that was reassigned. They already know that it exists, so this is not logged
- * as a rejection.
+ * Thrown when a user opens an auditor's finding that has been reassigned from them to somebody else. They already know
+ * that it exists, so this is not logged as a denied request.
  */
 class ReassignedFindingNotFound extends NotFound {
 

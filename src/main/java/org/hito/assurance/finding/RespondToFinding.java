@@ -9,8 +9,8 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Adds a step to a finding: its owner answers it, or its author closes or returns it. The process model decides whose turn
- * it is.
+ * Records a response to an auditor's finding: the assignee answers it, or the auditor closes it or sends it back. The
+ * process model decides whose turn it is.
  */
 @Component
 public class RespondToFinding {

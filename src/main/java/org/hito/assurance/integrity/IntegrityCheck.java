@@ -22,7 +22,11 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
-/** The checks that an auditor can ask for. Each is logged with its result, and none passes while a known difference concerns it. */
+/**
+ * Runs the tamper checks that an auditor can request: it verifies the audit log's hashes and compares database records
+ * with the log. Each check is logged with its result. It fails as long as a record that it covers is known to differ
+ * from the log.
+ */
 @Component
 public class IntegrityCheck {
 

@@ -23,7 +23,10 @@ import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.springframework.stereotype.Component;
 
-/** Lists all matters that are no longer being voted on: decisions, and votes that ended without one. */
+/**
+ * Lists the council decisions, and the votes that ended without one, for the community-wide proof (a ZIP file that
+ * auditors verify offline).
+ */
 @Component
 class ProofDecisions {
 

@@ -12,8 +12,8 @@ import org.hito.platform.PageOf;
 import org.springframework.stereotype.Component;
 
 /**
- * Finds the audit entry of the score with which a project was submitted to a body. The entry names the decision table that
- * computed it.
+ * Finds the audit entry with the score that a project had when it was submitted to a council. The entry names the DMN
+ * decision table that computed the score.
  */
 @Component
 class ScoreEntryFinder {

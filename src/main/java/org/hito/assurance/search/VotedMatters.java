@@ -14,8 +14,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /**
- * Finds the matters and rounds of a body or project for the audit search. The entries of ballots and results name only their
- * round.
+ * Finds the ids of the matters and voting rounds that belong to a council or project, for the audit log search. The
+ * search needs them because the audit entries of ballots and results name only their round.
  */
 @Component
 class VotedMatters {

@@ -9,8 +9,8 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.stereotype.Component;
 
 /**
- * Caches this instance's key for signing commits, and reloads it only if its file changes. If the file is deleted, the
- * cached key is used until the next checkpoint creates a new one, so no commit fails.
+ * Caches the key with which this instance signs new audit entries, and reloads it only if its file changes. If the file
+ * is deleted, the cached key is used until the next checkpoint creates a new one, so no commit fails.
  */
 @Component
 public class CachedSigningKey {

@@ -3,7 +3,8 @@ package org.hito.audit.commit;
 import java.util.HexFormat;
 
 /**
- * A range of consecutive entries that one instance appended to an audit stream, ending with a commit.
+ * A range of consecutive audit entries that one Hito instance appended to a stream (a hash chain of the audit log). The
+ * instance signs the range when it commits the transaction.
  *
  * @param first the number of the first entry
  * @param last the number of the last entry

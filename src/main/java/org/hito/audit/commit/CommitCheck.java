@@ -10,8 +10,8 @@ import java.util.function.ToLongFunction;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * Checks that Hito itself appended the latest entries of a stream: an instance must have signed each of them. Entries that a
- * checkpoint covers are already proved and are skipped.
+ * Detects audit entries that were inserted directly into the database: every recent entry must be signed by a Hito
+ * instance. Older entries, which a signed checkpoint already covers, are skipped.
  */
 public final class CommitCheck {
 

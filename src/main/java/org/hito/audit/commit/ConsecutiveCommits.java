@@ -5,8 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Merges this instance's consecutive commits to a stream, so that one signature covers them all and a verifier needs only
- * the last.
+ * Merges the ranges of audit entries that this instance appends to one audit stream in consecutive transactions. The
+ * latest signature then covers them all, so a verifier needs to check only that one.
  */
 public final class ConsecutiveCommits {
 

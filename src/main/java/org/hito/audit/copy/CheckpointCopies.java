@@ -16,8 +16,9 @@ import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
 /**
- * Copies checkpoints to places where those who control this server cannot remove them: folders on other machines, and HTTP
- * endpoints that store uploads. An unreachable destination gets the missing files at the next run.
+ * Copies checkpoints (signed snapshots of the audit log's hashes) to places where those who control this server cannot
+ * remove them: folders on other machines, and HTTP endpoints that store uploads. An unreachable destination gets the
+ * missing files at the next run.
  */
 @Component
 public class CheckpointCopies {

@@ -14,8 +14,9 @@ import org.hito.audit.HistoryEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One fact that a {@link RecordType} declares. A new cross-cutting feature adds its own implementation and reads it with {@link
- * RecordTypes#all(Class)}. The methods of {@link RecordType} explain the aspects below.
+ * One property that a {@link RecordType} declares about a kind of record, such as its table, its page or who may read
+ * it. A new cross-cutting feature adds its own implementation and reads it with {@link RecordTypes#all(Class)}. The
+ * methods of {@link RecordType} explain the aspects below.
  */
 public interface Aspect {
 

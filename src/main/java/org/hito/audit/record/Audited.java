@@ -7,8 +7,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a component whose column is written to the audit log and compared with it; see {@link RecordType#audited(Class)}. On the
- * component {@code id}, it has the effect of {@link RecordType#identifiedBy}.
+ * Marks a component of a Java record whose value is written to the audit log, and later compared with its database
+ * column to detect tampering; see {@link RecordType#audited(Class)}. On the component {@code id}, it has the effect of
+ * {@link RecordType#identifiedBy}.
  */
 @Documented
 @Target(ElementType.RECORD_COMPONENT)

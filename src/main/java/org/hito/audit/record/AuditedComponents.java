@@ -5,7 +5,10 @@ import java.util.Objects;
 import java.util.UUID;
 import org.hito.platform.RecordField;
 
-/** Turns the {@link Audited} components of a record into the audited fields of its type. */
+/**
+ * Adds the {@link Audited} components of a Java record to a {@code RecordType}, as the fields to write to the audit
+ * log.
+ */
 final class AuditedComponents {
 
     private AuditedComponents() {}

@@ -18,7 +18,10 @@ import org.hito.audit.Comparison.Reading;
 import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
 
-/** The fields of a simple record. The same list writes the audit entry and builds the comparison with the table. */
+/**
+ * The fields of a kind of record that are written to the audit log. This one list builds both the audit entry and the
+ * tamper check that compares the entry with the table row.
+ */
 record AuditedFields<T>(@Nullable Function<T, AuditStream> stream, List<Field<T>> fields, Map<String, String> keys) {
 
     /** The comparison and the query give these names a meaning of their own. */

@@ -20,7 +20,10 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.util.function.SingletonSupplier;
 
-/** Gives the tamper check the comparisons and checks of all record types. */
+/**
+ * Collects, from the declarations of all record types, the comparisons between tables and the audit log that the tamper
+ * check runs.
+ */
 @Component
 class DeclaredComparisons implements Comparison.Source {
 

@@ -4,8 +4,8 @@ import java.util.List;
 import org.hito.audit.AuditEntry;
 
 /**
- * Supplies audit entries for facts that a module's tables held before such events were logged. They are written to the audit
- * log once, because anyone with database access could extend a separate list of unlogged facts.
+ * Lets a module backfill the audit log with entries for data that it stored before such changes were audited. They are
+ * written to the audit log once, because anyone with database access could extend a separate list of unlogged facts.
  */
 public interface EarlierFacts {
 

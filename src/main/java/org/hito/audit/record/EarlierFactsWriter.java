@@ -19,8 +19,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Writes the {@link EarlierFacts} to the audit log once, at startup and before any page is served. It also logs when the row
- * history begins, because earlier days are not compared.
+ * Backfills the audit log with the entries of all {@link EarlierFacts} once, at startup and before any page is served.
+ * It also logs since when past versions of table rows are stored, because the tamper check skips earlier days.
  */
 @Component
 class EarlierFactsWriter implements RecordDeclaration, SmartLifecycle {

@@ -6,7 +6,10 @@ import org.hito.audit.Comparison.Reading;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** Replaces the id of a merged organisation with that of its survivor. It reads the merges from the audit log, because a table could be forged to match. */
+/**
+ * Maps the id of an organisation that was merged into another one to that other one's id, so that the tamper check
+ * accepts the change. It reads the merges from the audit log, because a table could be forged to match.
+ */
 public final class MergedOrganisationIds implements Reading {
 
     private final JdbcClient jdbc;

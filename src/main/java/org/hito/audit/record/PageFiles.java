@@ -3,13 +3,14 @@ package org.hito.audit.record;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says which files a page lists. The page warns if one was changed, and the alarm about that file links to the page. In all queries,
- * "files" is any text or array that contains ids of documents.
+ * Declares, as SQL queries, which uploaded files a page lists. The page then warns if one was tampered with, and the
+ * alarm about that file links to the page. In all queries, "files" is any text or array that contains ids of documents.
  *
  * @param path the page, or null if this only says where alarms link to
  * @param onPage selects the files of the page
  * @param initiative selects the page's initiative; null if the record type at the path's first segment gives it
- * @param places selects for the initiative {@code :id} a rank (the lowest wins), the address of a page and its files; or null
+ * @param places selects for the initiative {@code :id} a rank (the lowest wins), the address of a page and its files;
+ *     or null
  */
 public record PageFiles(
         @Nullable String path, @Nullable String onPage, @Nullable String initiative, @Nullable String places)

@@ -31,9 +31,9 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /**
- * Compares the row history of past days with the audit log as of each day's end. It first checks the days whose history was
- * written since their last check. It then checks the days that have entries, from the latest backwards for as long as its
- * time allows, and starts over when all are done.
+ * Detects tampering with past versions of table rows, by comparing them with the audit log as of the end of each past
+ * day. It first checks the days whose history was written since their last check. It then checks the days that have
+ * entries, from the latest backwards for as long as its time allows, and starts over when all are done.
  */
 @Component
 public class PastRecordCheck {

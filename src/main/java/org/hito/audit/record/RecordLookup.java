@@ -12,7 +12,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.util.function.SingletonSupplier;
 
-/** Looks up the declared title and owner of records. It checks no permission. */
+/** Looks up the title of a record of any type, and the initiative that it belongs to. It checks no permission. */
 @Component
 public class RecordLookup {
 

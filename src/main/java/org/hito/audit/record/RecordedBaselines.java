@@ -4,7 +4,10 @@ import java.util.Set;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Reads from the audit log which {@link Baseline baselines} have run. A table could be edited to run one again. */
+/**
+ * Reads which {@link Baseline baselines} (one-time backfills of missing audit entries) have already run. The audit log
+ * stores this, because anyone who could edit a table could make one run again.
+ */
 @Component
 public class RecordedBaselines {
 

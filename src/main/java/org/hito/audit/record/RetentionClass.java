@@ -1,6 +1,9 @@
 package org.hito.audit.record;
 
-/** The legal reason for retaining a record unchanged, so that a name in it remains when its person is erased. */
+/**
+ * The legal reason for retaining a record unchanged. A person's name stays in such a record when their other personal
+ * data are erased.
+ */
 public enum RetentionClass {
     DECISIONS,
     MONEY

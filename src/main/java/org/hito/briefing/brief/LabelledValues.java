@@ -9,7 +9,10 @@ import org.hito.briefing.brief.Brief.Change;
 import org.hito.form.FormValue;
 import org.jspecify.annotations.Nullable;
 
-/** The content of a submission as text, for comparison. Table rows are matched by name, so inserting one changes only that one. */
+/**
+ * The content of a document submitted to a council, as labelled text values, for listing what changed since its
+ * previous submission. Table rows are matched by name, so an inserted row does not make the others appear changed.
+ */
 final class LabelledValues {
 
     private final Map<String, List<String>> values = new LinkedHashMap<>();

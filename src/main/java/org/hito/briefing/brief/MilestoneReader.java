@@ -30,8 +30,9 @@ import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Extracts the facts for a council member's voting brief from the dossier of a milestone. Only the steps that changed are
- * rendered with their forms.
+ * Extracts the facts for a council member's voting brief from a milestone's dossier: the form answers that an
+ * initiative submits at the end of a phase. Only the answers of steps that changed since the previous submission are
+ * rendered.
  */
 @Component
 class MilestoneReader implements SubmissionReader {

@@ -18,8 +18,8 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Extracts the facts for a council member's voting brief from the sheet of a project at a gate review. The matter's own text
- * already states the budget and the contributions.
+ * Extracts the facts for a council member's voting brief from the description of a project that is submitted for
+ * approval. It does not list the budget items and the contributions, which the text put to the vote already states.
  */
 @Component
 class ProjectReader implements SubmissionReader {

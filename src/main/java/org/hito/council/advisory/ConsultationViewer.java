@@ -9,7 +9,8 @@ import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 
 /**
- * The current user's relation to some consultations, loaded once for all of them.
+ * The facts that decide what the current user may do with some consultations (questions put to an advisory council),
+ * loaded once for all of them.
  *
  * @param seats the seats that the user holds today
  * @param directed the initiatives that the user directs

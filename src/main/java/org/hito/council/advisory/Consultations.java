@@ -30,9 +30,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Loads consultations, limited to what the current user may see. The team and auditors always see them. The deciding body
- * sees them once they are closed, except for its recused members. An adviser sees the question at once, and the other
- * opinions after closing. For all other users they do not exist.
+ * Loads consultations (questions put to an advisory council), limited to what the current user may see. The
+ * initiative's team and auditors always see them. The council that decides sees them once they are closed, except for
+ * members with a conflict of interest. An adviser sees the question at once, and the other opinions after closing. For
+ * all other users they do not exist.
  */
 @Component
 public class Consultations {

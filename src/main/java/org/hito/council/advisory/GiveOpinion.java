@@ -12,8 +12,8 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Records an adviser's personal opinion (Q31). Only the person who was consulted, and who still holds the seat, may answer,
- * no matter who has the task.
+ * Records an adviser's personal opinion on a question put to an advisory council. Only the person who was consulted,
+ * and who still holds the seat, may answer, no matter who has the task.
  */
 @Component
 public class GiveOpinion {

@@ -1,4 +1,7 @@
 package org.hito.council.advisory;
 
-/** The subject of commands on a consultation: the consultation, and the current user's relation to it. */
+/**
+ * The data that a command on a consultation of an advisory council works with: the consultation, and the facts that
+ * decide the current user's permissions.
+ */
 public record OpinionContext(OpinionRequest request, ConsultationViewer reader) {}

@@ -23,7 +23,7 @@ import org.hito.council.item.SubmittedDocuments;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Declares requests for the opinion of advisers, and the opinions given. */
+/** Declares how consultations of advisory councils, and the advisers' opinions, are audited, searched and retained. */
 @Component
 class OpinionRecords implements RecordDeclaration {
 

@@ -1,5 +1,5 @@
 /**
- * Consultations of advisory councils (Q31). Each member gives a personal opinion by a deadline, never a veto. The caller
+ * Consultations of advisory councils. Each member gives a personal opinion by a deadline, never a veto. The caller
  * supplies the text, the documents and the deadline. Advisers have no substitutes.
  */
 @NullMarked

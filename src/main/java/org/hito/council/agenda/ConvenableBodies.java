@@ -6,7 +6,10 @@ import org.hito.council.body.Body;
 import org.hito.council.session.SessionAccess;
 import org.springframework.stereotype.Component;
 
-/** Lists the bodies that the current user may convene. Templates use it as {@code @convening}. */
+/**
+ * Lists the councils and committees for which the current user may call a session. Templates use it as
+ * {@code @convenableBodies}.
+ */
 @Component("convenableBodies")
 public class ConvenableBodies {
 

@@ -13,7 +13,10 @@ import org.hito.workflow.task.PendingAction;
 import org.hito.workflow.task.PendingActions;
 import org.springframework.stereotype.Component;
 
-/** Reminds a body's convener of proposed agenda items, for the session that is already convened or for the next one. */
+/**
+ * Reminds the person who calls a council's sessions of the agenda items that have been proposed, for the session
+ * already called or for the next one.
+ */
 @Component
 class ProposalsPendingActions implements PendingActions {
 

@@ -15,7 +15,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Shows the round, its documents and the remarks of earlier rounds next to a ballot task. */
+/** Shows the voting round, its documents and the remarks of earlier rounds next to a council member's task to vote. */
 @Component
 class RoundAside implements TaskAside {
 

@@ -18,7 +18,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Gives rounds the facts about the session in which they are voted on, each with one small query. */
+/**
+ * Looks up facts about the council session in which a vote takes place, such as who is present. Each takes one small
+ * SQL query.
+ */
 @Component
 class RoundSessionQueries implements SessionLookup {
 

@@ -6,7 +6,7 @@ import org.hito.workflow.task.TaskAside;
 import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 
-/** Sends the user from a session's tasks to the session's page, where they are done. */
+/** Sends a user who opens a task of a council session to the session's page, where such tasks are done. */
 @Component
 class SessionAside implements TaskAside {
 

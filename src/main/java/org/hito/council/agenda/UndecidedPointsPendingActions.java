@@ -15,8 +15,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /**
- * Reminds a session's secretary to put matters on the next agenda: those that the session did not decide, including ties,
- * and that are not being voted on in writing.
+ * Reminds a council's secretary to put undecided agenda items, including ties, on the next session's agenda. Items that
+ * are being voted on in writing are left out.
  */
 @Component
 class UndecidedPointsPendingActions implements PendingActions {

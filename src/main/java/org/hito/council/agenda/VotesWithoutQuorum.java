@@ -18,8 +18,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /**
- * Alerts the chair to an open round that has lost too many seats to reach its quorum. Once the chair closes it, it is called
- * again with the current seats.
+ * Alerts a council's chair to an open written vote that has lost too many voters to reach its quorum. Once the chair
+ * closes it, the vote is repeated with the current members.
  */
 @Component
 class VotesWithoutQuorum implements PendingActions {

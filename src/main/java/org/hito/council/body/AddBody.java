@@ -27,7 +27,7 @@ import org.springframework.http.HttpStatus;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.web.server.ResponseStatusException;
 
-/** Adds a body without seats. */
+/** An administrator creates a council or committee. It has no seats yet. */
 @CommandRoute(
         name = "add-body",
         summary = "Add a body without seats",

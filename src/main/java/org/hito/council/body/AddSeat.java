@@ -13,7 +13,10 @@ import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 
-/** Adds a vacant seat at the end of a body. A body has one chair, and an advisory council has one seat per firm. */
+/**
+ * An administrator adds a vacant seat to a council or committee, after its existing seats. There can be only one chair,
+ * and an advisory council has one seat per firm.
+ */
 @CommandRoute(
         name = "add-seat",
         summary = "Add a vacant seat to a body",
@@ -24,7 +27,7 @@ import org.springframework.http.HttpStatus;
         errors = CommandRoute.Errors.ALL)
 public class AddSeat implements InputCommand<Body, AddSeat.NewSeat, Body> {
 
-    /** An advisory council has nine members from nine firms (Q31). */
+    /** An advisory council has nine members from nine firms. */
     private static final int ADVISERS = 9;
 
     private final BodyAdminPermission bodyAdminPermission;

@@ -17,8 +17,9 @@ import org.hito.platform.StateConflict;
 import org.springframework.stereotype.Component;
 
 /**
- * Ensures that every adviser belongs to a firm of the cluster (Q31). Other institutions get neither a seat nor a holder, and
- * no firm gets two seats under any of its names. A firm that later leaves the directory is flagged, but its adviser stays.
+ * Ensures that every member of an advisory council represents a firm of the initiative's cluster. Other institutions
+ * get neither a seat nor a holder, and no firm gets two seats under any of its names. A firm that later leaves the
+ * directory is flagged, but its adviser stays.
  */
 @Component
 public class AdviserFirms {

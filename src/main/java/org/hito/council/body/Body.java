@@ -10,7 +10,7 @@ import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A council or committee with its current voting rule, which its next rounds will freeze.
+ * A council or committee, with its current voting rule. Each vote keeps the rule that was in force when it opened.
  *
  * @param initiative the initiative that it belongs to, or null for a body of the community
  * @param formerNames oldest first

@@ -6,15 +6,15 @@ import org.hito.platform.BadInput;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The purpose of a body: a promoter council decides, an advisory council gives personal opinions (Q28), and a committee
- * prepares matters.
+ * The kinds of council or committee: a promoter council decides, an advisory council gives personal opinions, and a
+ * committee prepares matters for decision.
  */
 public enum BodyKind {
     PROMOTER_COUNCIL,
     ADVISORY_COUNCIL,
     COMMITTEE;
 
-    /** Advisers cannot have substitutes (Q31). */
+    /** Advisers cannot have substitutes. */
     void mustAccept(CouncilRule rule) {
         if (this == ADVISORY_COUNCIL && rule.substitutes()) {
             throw BadInput.byRule("problem.advisers-in-person");
@@ -22,7 +22,7 @@ public enum BodyKind {
     }
 
     /**
-     * An advisory council must belong to the initiative from whose cluster its advisers come (Q28, Q31). Other bodies may
+     * An advisory council must belong to the initiative from whose cluster its advisers come. Other bodies may
      * belong to the community.
      */
     void mustBelong(@Nullable UUID initiative) {

@@ -24,7 +24,10 @@ import org.hito.platform.Permission;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 
-/** Gives a body another rule from a date on. Open rounds keep the rule with which they opened. */
+/**
+ * An administrator changes a council's voting rule (quorum, majority and deadlines) from a given date on. Open votes
+ * keep the rule with which they opened.
+ */
 @CommandRoute(
         name = "change-rule",
         summary = "Schedule a new voting rule for a body",

@@ -15,7 +15,10 @@ import org.hito.workflow.task.InAppNotifications;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Notifies both councils when one takes the place of the other, and a council when its rule changes. */
+/**
+ * Notifies the members of both councils when one takes over from the other, for one initiative or for all new ones. It
+ * also notifies a council's members when its voting rule changes.
+ */
 @Component
 class CouncilChangeNotifications {
 

@@ -7,8 +7,9 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Begins and ends the term of an elected chair. The office belongs to the person. If they leave before taking it, the current chair
- * stays. If they leave later, it returns to the seat that was created as the chair's.
+ * Begins and ends the term of a council's elected chair. The office belongs to the person, not to their seat. If they
+ * leave the council before the term begins, the current chair stays. If they leave later, the office returns to the
+ * seat that was created as the chair's.
  */
 @Component
 public class ElectedChairTerms {

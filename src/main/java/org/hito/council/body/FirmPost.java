@@ -1,6 +1,9 @@
 package org.hito.council.body;
 
-/** An adviser's position in their firm. Only these positions may represent it (Q31). */
+/**
+ * The position that a member of an advisory council has in their firm. Only people in these positions may represent a
+ * firm.
+ */
 public enum FirmPost {
     PRESIDENT,
     MANAGER,

@@ -24,8 +24,9 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.format.annotation.DateTimeFormat;
 
 /**
- * Gives a seat to a person from a date on; the previous tenure ends the day before. A person holds at most one seat in a body, and
- * administrators and auditors hold none. An adviser needs a post in a firm of the cluster that has no other adviser.
+ * An administrator assigns a council seat to a person from a given date; the previous holder's term ends the day
+ * before. A person holds at most one seat in a council, and administrators and auditors hold none. An adviser needs a
+ * position in a firm of the cluster that has no other adviser.
  */
 @CommandRoute(
         name = "give-seat",

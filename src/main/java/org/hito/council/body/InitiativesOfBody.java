@@ -6,7 +6,7 @@ import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** The open initiatives on which a body decides or which it advises. */
+/** Lists the open initiatives that a council decides on or advises. */
 @Component
 public class InitiativesOfBody {
 

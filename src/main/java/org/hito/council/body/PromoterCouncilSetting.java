@@ -14,7 +14,10 @@ import org.springframework.context.event.EventListener;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
-/** The council that receives new initiatives and model releases. Existing initiatives stay with their councils. */
+/**
+ * The setting that selects the council that decides on new initiatives and on releases of the process models. Existing
+ * initiatives stay with their councils.
+ */
 @Component
 @Order(39)
 class PromoterCouncilSetting implements CommunitySetting {

@@ -16,7 +16,10 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Warns on the tasks that submit a matter if the initiative's council cannot reach its quorum. */
+/**
+ * Shows a warning on tasks that submit something to an initiative's council, if that council has too few voters to
+ * reach its quorum.
+ */
 @Component
 class QuorumWarning implements TaskAside {
 

@@ -9,7 +9,9 @@ import org.hito.command.Versioned;
 import org.hito.council.rule.CouncilRule;
 import org.hito.platform.Permission;
 
-/** Changes a body's rule from today on, and returns the body. */
+/**
+ * The PUT command of the REST API that replaces a council's voting rule from today on. It responds with the council.
+ */
 @CommandRoute(
         name = "replace-rule",
         summary = "Change a body's rule from today on",

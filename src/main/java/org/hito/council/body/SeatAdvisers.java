@@ -16,9 +16,9 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Seats the advisers named in an initiative's approved design (Q31), in its existing advisory council or a new one. The
- * usual rules for advisers apply: a firm of the cluster, one seat per firm, and no substitutes. The caller checks the
- * permission.
+ * Gives the advisers named in an initiative's approved design their seats in its advisory council, and creates that
+ * council if there is none. The usual rules for advisers apply: a firm of the cluster, one seat per firm, and no
+ * substitutes. The caller checks the permission.
  */
 @Component
 public class SeatAdvisers {

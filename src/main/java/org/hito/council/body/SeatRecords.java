@@ -23,7 +23,7 @@ import org.hito.audit.record.Searchable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Declares bodies with their seats and voting rules. */
+/** Declares how councils and committees, with their seats and voting rules, are audited, searched and retained. */
 @Component
 class SeatRecords implements RecordDeclaration {
 

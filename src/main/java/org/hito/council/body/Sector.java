@@ -1,6 +1,9 @@
 package org.hito.council.body;
 
-/** The sector that a seat represents. A promoter council has both (Q5, Q28). */
+/**
+ * The sector, public or private, that a council seat represents. The council that decides on an initiative has seats of
+ * both.
+ */
 public enum Sector {
     PUBLIC,
     PRIVATE

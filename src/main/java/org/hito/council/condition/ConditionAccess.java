@@ -17,8 +17,8 @@ import org.hito.platform.NotAllowed;
 import org.springframework.stereotype.Component;
 
 /**
- * The access rules for conditions. Users who can see the round that set a condition can see it; the current chair of its
- * body can change it.
+ * The access rules for the conditions that a council attaches to an approval. Users who can see the vote that set a
+ * condition can see it; the council's current chair can change it.
  */
 @Component
 public class ConditionAccess {

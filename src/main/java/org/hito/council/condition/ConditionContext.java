@@ -1,4 +1,7 @@
 package org.hito.council.condition;
 
-/** The subject of commands on a condition: the condition, and the current user's relation to it. */
+/**
+ * The data that a command on a condition of a council's approval works with: the condition, and the current user's
+ * permissions on it.
+ */
 public record ConditionContext(TrackedCondition condition, ConditionPermissions standing) {}

@@ -8,7 +8,10 @@ import org.hito.document.FrozenFileReferences;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** The files submitted to a body as evidence that a condition is met. Its members can read them like a matter's documents. */
+/**
+ * Identifies the files that were submitted as evidence that a condition of a council's approval is met. The council's
+ * members can read them, like the documents submitted for a vote.
+ */
 @Component
 public class ConditionEvidence implements FrozenFileReferences {
 

@@ -7,8 +7,8 @@ import org.hito.initiative.Phase;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The event that a condition was not met by its due date, which reopens what was approved with it. Published in the
- * transaction in which it lapses.
+ * The event that a condition of a council's approval was not met by its due date, which reopens what was approved with
+ * it. Published in the transaction in which it lapses.
  */
 public record ConditionLapsed(
         UUID condition,

@@ -10,8 +10,8 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Waives or extends a condition when its body approves the motion to do so. Does nothing for any other outcome, or if the
- * condition has ended in the meantime.
+ * Waives or extends a condition of an approval when the council votes in favour of a request to do so. Does nothing for
+ * any other outcome, or if the condition has ended in the meantime.
  */
 @Component
 class ConditionMotionListener {

@@ -25,7 +25,10 @@ import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
 import org.springframework.stereotype.Component;
 
-/** Declares the conditions of decisions. The latest event of a condition gives its status. */
+/**
+ * Declares how the conditions that councils attach to approvals are audited, searched and reported. The tamper check
+ * derives a condition's expected status from its latest audit event.
+ */
 @Component
 class ConditionRecords implements RecordDeclaration {
 

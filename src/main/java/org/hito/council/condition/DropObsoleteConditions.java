@@ -8,7 +8,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Drops conditions that are obsolete because their subject was decided again or has ended. */
+/**
+ * Drops the outstanding conditions of a council's approval when they no longer apply: the council has decided again, or
+ * the approved work has ended.
+ */
 @Component
 public class DropObsoleteConditions {
 

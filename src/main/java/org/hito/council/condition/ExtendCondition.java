@@ -12,7 +12,10 @@ import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.springframework.core.annotation.Order;
 
-/** The chair gives more time for a condition. A second extension needs a vote if the body's rule says so. */
+/**
+ * A council's chair extends the due date of a condition attached to an approval. A second extension needs a vote if the
+ * council's rule says so.
+ */
 @Order(1)
 @CommandRoute(
         name = "extend-condition",

@@ -11,7 +11,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Reminds the owner of a condition, and lapses the condition when its due date passes without evidence. */
+/**
+ * Marks a condition of a council's approval as lapsed when its due date passes without evidence that it was met. It
+ * also sends the earlier reminder to the person who has to meet it.
+ */
 @Component
 public class LapseCondition {
 

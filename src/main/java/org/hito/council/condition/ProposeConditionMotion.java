@@ -24,8 +24,9 @@ import org.springframework.core.annotation.Order;
 import org.springframework.dao.DuplicateKeyException;
 
 /**
- * Asks the body to waive one of its conditions or, if the input has a date, to extend it. The request is a new item, which is voted
- * on in writing or at a session. The condition's owner counts as its submitter and so does not vote on it.
+ * Asks a council to waive a condition of its approval or, if the input has a date, to extend it. The council votes on
+ * the request in writing or at a session. The person who has to meet the condition counts as the submitter, and so does
+ * not vote on it.
  */
 @Order(3)
 @CommandRoute(

@@ -9,7 +9,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Puts conditions back in force when the project that they were set for is reopened. */
+/** Puts the conditions that a council attached to a project's approval back in force when the project is reopened. */
 @Component
 public class ReinstateConditions {
 

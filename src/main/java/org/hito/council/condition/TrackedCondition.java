@@ -10,8 +10,8 @@ import org.hito.initiative.Phase;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A condition with its current status. A lapsed condition that froze a project's money stays outstanding until it is met
- * late, waived or made obsolete, which also releases the money.
+ * A condition that a council attached to an approval, with its current status. A lapsed condition that froze a
+ * project's money stays outstanding until it is met late, waived or made obsolete, which also releases the money.
  *
  * @param title of the matter that was approved with this condition
  * @param bodyName of the body that set it

@@ -13,7 +13,7 @@ import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.springframework.core.annotation.Order;
 
-/** The chair waives a condition, if the body's rule leaves that to the chair. */
+/** A council's chair waives a condition attached to an approval, if the council's rule allows that without a vote. */
 @Order(2)
 @CommandRoute(
         name = "waive-condition",

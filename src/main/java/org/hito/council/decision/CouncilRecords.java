@@ -39,7 +39,10 @@ import org.hito.council.round.RoundStatus;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Declares the record types of matters, rounds, ballots and decisions, and how they are compared with the audit log. */
+/**
+ * Declares the record types of council voting (matters, voting rounds, ballots and decisions), and how they are
+ * compared with the audit log to detect tampering.
+ */
 @Component
 class CouncilRecords implements RecordDeclaration {
 

@@ -1,4 +1,7 @@
 package org.hito.council.decision;
 
-/** The subject of commands on a decision: the decision, and the current user's relation to it. */
+/**
+ * The data that a command on a council decision works with: the decision, and the roles that let the current user
+ * review it.
+ */
 public record DecisionContext(Decision decision, DecisionReviewerRoles reviewer) {}

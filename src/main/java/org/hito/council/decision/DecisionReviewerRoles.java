@@ -4,7 +4,8 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * The roles that let the current user review decisions, loaded once for all of them.
+ * The roles that let the current user plan or record the later review of council decisions, loaded once for a whole
+ * list.
  *
  * @param chaired bodies that the user chairs today
  * @param kept initiatives whose secretary the user is

@@ -4,8 +4,8 @@ import java.util.UUID;
 import org.hito.council.body.Position;
 
 /**
- * A member's participation in the rounds of a body to which they were called. Open, adjourned and withdrawn rounds do not
- * count. {@code called} is the sum of cast, represented, recused and missed.
+ * Statistics on how often a council member took part in the voting rounds to which they were called. Open, adjourned
+ * and withdrawn rounds do not count. {@code called} is the sum of cast, represented, recused and missed.
  *
  * @param institution the seat's latest name
  * @param cast own ballots that counted, abstentions included

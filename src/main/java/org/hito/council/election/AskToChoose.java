@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 
 /**
- * The convener of a body asks it to choose among candidates or options. The choice waits for the agenda of the next session,
- * or is voted on in writing at once if the body's rule allows that.
+ * Asks a council to choose among candidates or options; only a person who may call its sessions can do so. The choice
+ * waits for the agenda of the next session, or is voted on in writing at once if the council's rule allows that.
  */
 @CommandForm(title = "council.choice.ask", lead = "council.choice.ask.lead", branching = true)
 @CommandRoute(

@@ -11,8 +11,8 @@ import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
 /**
- * Gives the chair to the winner of an election, from the date named in the matter. That date is never before the day after
- * the decision, so the chair who opened a session also closes it.
+ * Makes the winner of a chair election the council's chair, from the date that the election names. That date is never
+ * before the day after the decision, so the chair who opened a session also closes it.
  */
 @Component
 class ChairElectionListener {

@@ -16,8 +16,8 @@ import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
 /**
- * Creates a runoff when a tie leaves places unfilled. The new matter offers all options that were not chosen and waits for
- * the next agenda.
+ * Creates a runoff vote when a tie in a council's election leaves places unfilled. The runoff offers all options that
+ * were not chosen, and waits for the agenda of the next session.
  */
 @Component
 class RunoffListener {

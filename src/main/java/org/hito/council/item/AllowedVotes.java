@@ -5,7 +5,10 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.council.rule.Vote;
 
-/** Lets the package that owns a matter restrict the vote options for it. */
+/**
+ * Lets the module that submits a matter to a council restrict how members may vote on it, for example by ruling out a
+ * rejection.
+ */
 public interface AllowedVotes {
 
     Set<Vote> PLAIN = Set.of(Vote.APPROVE, Vote.RETURN, Vote.ABSTAIN);

@@ -5,7 +5,10 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Renders {@link FrozenDocuments} outside their module, in the same way as the module's own pages. */
+/**
+ * Lets a module render the documents that it submitted to a council ({@link FrozenDocuments}) for use elsewhere, in the
+ * same way as on its own pages.
+ */
 public interface FrozenDocumentRenderer {
 
     /**

@@ -5,8 +5,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Gives access to the documents that a module froze when it submitted them to a body, for download and export. A document is
- * looked up by its URL path, {@link ItemDocument#href()}, because its hash would no longer match after tampering.
+ * Gives access to the read-only snapshots of documents that a module submitted to a council, for download and export. A
+ * document is looked up by its URL path, {@link ItemDocument#href()}, because its hash would no longer match after
+ * tampering.
  */
 public interface FrozenDocuments {
 

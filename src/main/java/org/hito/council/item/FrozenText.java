@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Splits the submitted text of a matter into lines. List entries begin with a bullet, and duplicates among them are dropped. */
+/**
+ * Splits the text that was submitted to a council for a vote into lines. List entries begin with a bullet, and
+ * duplicates among them are dropped.
+ */
 public final class FrozenText {
 
     public static final String BULLET = "• ";

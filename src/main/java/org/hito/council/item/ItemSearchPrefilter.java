@@ -11,8 +11,9 @@ import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Component;
 
 /**
- * Narrows a text search to candidate matters, without checking access. Lists scan rounds from the newest until a page is
- * full, which for a rare term would scan all of them, so the few matches are found first.
+ * Speeds up the text search in lists of council votes, by first finding the matters that may match. Otherwise a list
+ * would scan votes from the newest until its page is full, which for a rare term means all of them. It does not check
+ * access.
  */
 @Component
 public class ItemSearchPrefilter {

@@ -11,8 +11,8 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
 /**
- * Translates the generated parts of matters' titles and texts into the user's language. Titles are stored as they were
- * submitted. Templates use it as {@code @titles}.
+ * Translates the generated parts of the titles and texts of council matters (questions put to a vote) into the user's
+ * language. Titles are stored as they were submitted. Templates use it as {@code @titles}.
  */
 @Component("titles")
 public class ItemTitles {

@@ -14,10 +14,10 @@ import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Component;
 
 /**
- * SQL conditions that limit lists to the matters that the current user may see, so that no others are read. They match
- * {@link RoundAccess}. A user sees either all matters or: those of their own initiatives and of initiatives before their
- * bodies; their bodies' matters without an initiative; those ever on the agenda of a session that they convened or were
- * secretary of; and those on whose voter roll they are.
+ * SQL conditions that limit lists to the council matters (questions put to a vote) that the current user may see. They
+ * mirror {@link RoundAccess}. Some users see all matters. Others see those of their own initiatives, and of initiatives
+ * that their councils decide on. They also see their councils' matters without an initiative, those ever on the agenda
+ * of a session that they called or were secretary of, and those for which they are listed as a voter.
  */
 @Component
 public class ItemVisibilitySql {

@@ -6,7 +6,10 @@ import java.util.stream.Stream;
 import org.springframework.context.MessageSource;
 import org.springframework.util.StringUtils;
 
-/** Splits messages into line templates with placeholders, so that stored text generated from them can be recognised. */
+/**
+ * Turns i18n messages into line templates with placeholders, so that stored text that was generated from them can be
+ * recognised and translated.
+ */
 public final class MessageLineTemplates {
 
     /** A sample number that selects the plural form of a message. */

@@ -7,8 +7,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects the documents that were submitted with a matter, for its audit entry. Documents that sessions add or remove have
- * their own entries.
+ * Lists the documents that were submitted to a council for a vote, in the format of the submission's audit entry.
+ * Documents added or removed at a session are left out, because they have their own entries.
  */
 public final class SubmittedDocuments {
 

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The templates from which a module generates the titles of matters, so that stored titles can be translated. The name after
- * a prefix is not translated.
+ * Supplies the templates from which a module generates the titles of the matters that it submits to a council, so that
+ * stored titles can be translated. The name after a prefix is not translated.
  */
 public interface TitleTemplates {
 

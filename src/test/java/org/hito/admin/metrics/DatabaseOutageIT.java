@@ -43,7 +43,7 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** What a monitoring system, a client and the log get while the database refuses every connection. */
+/** Tests the metrics, HTTP responses and log output while the database refuses every connection. */
 @HitoTest
 @ExtendWith(OutputCaptureExtension.class)
 class DatabaseOutageIT {

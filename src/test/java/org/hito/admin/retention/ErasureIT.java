@@ -44,7 +44,10 @@ import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 import org.springframework.web.util.UriUtils;
 
-/** Checks that a person's data are erased everywhere on request, and that proofs remain valid. */
+/**
+ * Checks that a person's data are erased everywhere on request, and that the audit log can still be verified
+ * afterwards.
+ */
 @HitoTest
 class ErasureIT {
 

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import org.hito.testing.TestPostgres;
 import org.junit.jupiter.api.Test;
 
-/** The installation guide and the files that it installs work as written and agree with each other. */
+/** Checks that the installation guide and the files that it installs work as written and agree with each other. */
 class OperatingManualTest {
 
     private static final String MANUAL = "src/docs/operating/installation.md";

@@ -19,7 +19,10 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
 
-/** An installation with mistakes in its settings. Its providers are never contacted: the tests pass on the claims of a token. */
+/**
+ * Tests the warnings that administrators see when the installation's settings have mistakes. The configured sign-in
+ * providers are never contacted: the tests supply a token's claims directly.
+ */
 @HitoTest(
         properties = {
             "hito.backup.foldr=/secret-value",

@@ -36,7 +36,7 @@ import org.springframework.mock.web.MockMultipartFile;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Annuls imports of measurements, money and people. */
+/** Tests annulling (undoing) whole imports of measurements, financial entries and people. */
 @HitoTest
 class ImportAnnulmentTest {
 

@@ -6,7 +6,7 @@ import org.hito.annulment.RecordSample;
 import org.hito.finance.MoneyScene;
 import org.hito.results.measurement.IndicatorSample;
 
-/** Measurements that were pasted into the wrong indicator. */
+/** A test fixture that imports an indicator's measurement by mistake, so that the import can be annulled. */
 class ImportSample implements RecordSample {
 
     @Override

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.support.DefaultMessageSourceResolvable;
 import org.springframework.context.support.ResourceBundleMessageSource;
 
-/** The file format and its calculations, on a small table. */
+/** Tests the parsing of assessment questionnaire files and their calculations, on a small sample table. */
 class QuestionnaireTest {
 
     private static final ZonedDateTime TODAY = LocalDate.of(2027, 3, 31).atStartOfDay(ZoneId.of("America/Bogota"));

@@ -24,7 +24,10 @@ import org.springframework.beans.factory.annotation.Autowired;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The metrics of a process are those of what happened, by release, and reveal no answer to an administrator. */
+/**
+ * Checks that process statistics (step durations and paths taken) are correct for each release of the process models,
+ * and that an administrator cannot infer an initiative's form answers from them.
+ */
 class ProcessPerformanceIT extends ReleaseTestBase {
 
     private static final String PHASE = "/performance?model=phase-mobilisation";

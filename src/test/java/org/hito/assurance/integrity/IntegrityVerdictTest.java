@@ -26,7 +26,10 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.web.servlet.MockMvc;
 
-/** A known difference fails every verdict that it concerns and marks every output of the record, until it is undone. */
+/**
+ * Checks that a tampered record fails every integrity check that covers it, and that its pages, exports and API
+ * responses carry a warning until the change is undone.
+ */
 @HitoTest
 class IntegrityVerdictTest {
 

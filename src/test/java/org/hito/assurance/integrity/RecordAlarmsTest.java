@@ -25,7 +25,10 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.web.servlet.MockMvc;
 
-/** A forged record leaves an alarm that outlasts the forgery, and data from before an upgrade raises none. */
+/**
+ * Checks that tampering with a record raises an alarm that stays on file after the change is undone, and that data from
+ * before an upgrade raise none.
+ */
 @HitoTest
 class RecordAlarmsTest {
 

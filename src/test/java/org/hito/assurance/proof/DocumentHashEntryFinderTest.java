@@ -17,7 +17,10 @@ import org.hito.platform.ActingUser;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Checks that each document submitted to a body is found, even if others have the same title or content. */
+/**
+ * Checks that the audit entry with the hash of each document submitted to a council is found, even if other documents
+ * have the same title or content.
+ */
 class DocumentHashEntryFinderTest {
 
     private static final AuditStream STREAM = AuditStream.initiative(UUID.randomUUID());

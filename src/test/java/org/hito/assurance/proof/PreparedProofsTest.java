@@ -17,7 +17,10 @@ import org.hito.identity.erasure.ErasureHistory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Checks that a prepared proof cannot be downloaded after some of its data were erased. */
+/**
+ * Checks that a prepared proof (a ZIP file that auditors verify offline) can no longer be downloaded once personal data
+ * have been erased.
+ */
 class PreparedProofsTest {
 
     private final ErasureHistory erasures = mock(ErasureHistory.class);

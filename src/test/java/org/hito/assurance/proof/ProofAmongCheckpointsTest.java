@@ -24,7 +24,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 
-/** Checks that a proof includes the incremental checkpoints that it needs, and matches a checkpoint saved elsewhere. */
+/**
+ * Checks that a proof (a ZIP file that auditors verify offline) includes the signed checkpoints of the audit log that
+ * it needs, and matches a checkpoint saved elsewhere.
+ */
 @HitoTest
 class ProofAmongCheckpointsTest {
 

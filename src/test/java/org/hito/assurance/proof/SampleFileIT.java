@@ -19,7 +19,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
 
-/** Checks that two auditors with the same seed get an identical sample file. */
+/**
+ * Tests the ZIP download of a random sample of council decisions for an audit. The same seed must give the same bytes.
+ */
 @DemoTest
 class SampleFileIT {
 

@@ -16,7 +16,10 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
-/** An unpacked proof as its recipient has it, verified in a separate JVM. */
+/**
+ * A test fixture that unzips a proof (a ZIP file that auditors verify offline) and runs the verifier inside it in a
+ * separate JVM, as a recipient would.
+ */
 public record UnpackedProof(Path folder) {
 
     /** Class folders by source text. */

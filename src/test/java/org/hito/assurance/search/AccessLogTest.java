@@ -21,7 +21,10 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.web.servlet.MockMvc;
 
-/** What auditors read and what anybody downloads is in the audit log, without a declaration or a call in the handler. */
+/**
+ * Checks that auditors' reads and all users' downloads are recorded in the audit log automatically, without any code in
+ * the controllers.
+ */
 @HitoTest
 class AccessLogTest {
 

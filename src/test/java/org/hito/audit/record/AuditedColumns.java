@@ -7,7 +7,10 @@ import java.util.stream.Stream;
 import org.hito.testing.Declared;
 import org.springframework.test.util.ReflectionTestUtils;
 
-/** The columns that simple record types declare as audited. {@link SimpleRecordTest} tests their comparison. */
+/**
+ * Lists, for tests, the database columns that record types declare as audited fields. {@link SimpleRecordTest} tests
+ * their comparison.
+ */
 public final class AuditedColumns {
 
     private static final Pattern COLUMN = Pattern.compile("^(?:to_jsonb\\()?(\\w+)(?:\\)::text)? AS ");

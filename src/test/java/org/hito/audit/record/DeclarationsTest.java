@@ -20,7 +20,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** The declarations of all modules agree with the database and with the routes. */
+/**
+ * Checks that the tables, queries and pages that modules declare for their record types match the database and the HTTP
+ * routes.
+ */
 @HitoTest
 class DeclarationsTest {
 

@@ -15,7 +15,7 @@ import org.hito.audit.HistoryEntry;
 import org.hito.platform.ActingUser;
 import org.junit.jupiter.api.Test;
 
-/** What a declaration writes, and which declarations are rejected. */
+/** Tests the audit entries that a {@code RecordType} builds, and the rejection of invalid declarations. */
 class RecordTypeTest {
 
     private record Visit(UUID id, UUID initiative, DayOfWeek weekday, LocalDate day, int guests, String note) {}

@@ -21,7 +21,10 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** One list of audited fields writes the entries of a record and detects where its row differs from them. */
+/**
+ * Checks that the audited fields declared for a record type are enough to write its audit entries and to detect a table
+ * row that differs from them.
+ */
 @HitoTest
 class SimpleRecordTest {
 

@@ -8,7 +8,10 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Configuration;
 
-/** The reference for Hito's startup time: the engine's starter on an embedded server, with only its schema. */
+/**
+ * A minimal Spring Boot application with only Camunda and an embedded PostgreSQL server. The benchmarks compare Hito's
+ * startup time with it.
+ */
 @Configuration(proxyBeanMethods = false)
 @EnableAutoConfiguration
 public class BareStarter {

@@ -10,7 +10,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Reads the database's list of tables, so that future tables are copied too. */
+/**
+ * Reads all tables, with their columns and unique indexes, from the PostgreSQL catalogue. The generator of large
+ * benchmark data therefore copies new tables automatically.
+ */
 final class Catalogue {
 
     private static final String COLUMNS =

@@ -17,9 +17,9 @@ import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyManager;
 
 /**
- * Builds and re-chains the audit log for the copied records. A record with its own stream gets a new one. Entries about it
- * in the streams of bodies and of the system are appended again, except those that only mention its name, such as a firm's
- * seat, which is not copied.
+ * Builds a valid audit log for the records that are copied to make large benchmark data. A record with its own audit
+ * stream (hash chain) gets a new one. Entries about it in the streams of councils and of the system are appended again,
+ * except those that only mention its name, such as a firm's council seat, which is not copied.
  */
 final class CopiedAuditLog {
 

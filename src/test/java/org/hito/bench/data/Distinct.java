@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Generates new values for unique columns that hold no id: references, numbers of minutes and tax ids. */
+/**
+ * Generates new values for unique columns when rows are copied to make large benchmark data. It handles those that hold
+ * no id: references, numbers of minutes and tax ids.
+ */
 final class Distinct {
 
     private static final Pattern NUMBERED = Pattern.compile("(.*?)(\\d{3,18})");

@@ -7,7 +7,10 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A row in the text format of COPY, with the ids that it contains. */
+/**
+ * A table row to be copied for large benchmark data, in the text format of PostgreSQL's COPY, with the ids that it
+ * contains.
+ */
 record Line(Table table, String[] cells, Set<String> ids) {
 
     static final String NULL = "\\N";

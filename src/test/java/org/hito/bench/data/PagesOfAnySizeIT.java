@@ -26,8 +26,9 @@ import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.RequestPostProcessor;
 
 /**
- * The statements of a page and the blocks that they read do not grow with the data. They are measured when the lists are already full,
- * and again with twice the data, or three times in a thorough run.
+ * Checks that the number of SQL statements that a page runs, and of database blocks that they read, does not grow with
+ * the data. Both are measured when the lists are already full, and again with twice the data (three times in a thorough
+ * run).
  */
 @DemoTest
 class PagesOfAnySizeIT {

@@ -4,7 +4,10 @@ import java.util.HexFormat;
 import java.util.UUID;
 import org.hito.platform.Sha256;
 
-/** A piece of text that may differ in each copy. Copies are numbered from 1. */
+/**
+ * A piece of a text that is copied to make large benchmark data: either fixed, or an id, name, number or hash that
+ * differs in each copy. Copies are numbered from 1.
+ */
 interface Part {
 
     void write(int copy, StringBuilder to);

@@ -3,7 +3,10 @@ package org.hito.bench.data;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A text with parts that differ in each copy. */
+/**
+ * A template for a value that is copied to make large benchmark data: fixed text, and parts such as ids that differ in
+ * each copy.
+ */
 record Text(List<Part> parts) {
 
     /** Joins several parts into one text. */

@@ -11,7 +11,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.hito.platform.Sha256;
 
-/** Finds the parts of a text that must differ in each copy: ids, names, numbers, and hashes of texts that contain them. */
+/**
+ * Finds the parts of a value that must change when its row is copied to make large benchmark data: ids, names, numbers,
+ * and hashes of texts that contain them.
+ */
 final class Words {
 
     private static final String NOT_WITHIN_WORDS = "(?<![\\p{L}\\p{N}])(?:%s)(?![\\p{L}\\p{N}])";

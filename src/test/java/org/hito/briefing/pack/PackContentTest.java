@@ -29,7 +29,10 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** Prints matters of the demonstration as agenda points, without changing its data. */
+/**
+ * Checks the chapters of a meeting pack (the PDF for a council session), by rendering submissions from the
+ * demonstration data as agenda items. It changes no data.
+ */
 @DemoTest
 class PackContentTest {
 

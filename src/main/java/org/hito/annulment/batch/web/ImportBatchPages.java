@@ -11,7 +11,7 @@ import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 
-/** Shows what an import stored, and what stayed if it was annulled. */
+/** The page of a confirmed data import: what it stored and, if it was annulled, which records could not be removed. */
 @Controller
 class ImportBatchPages {
 

@@ -5,7 +5,10 @@ import org.hito.assurance.finding.Finding;
 import org.hito.assurance.finding.Findings;
 import org.springframework.stereotype.Component;
 
-/** Gives the page of an audit entry the findings about it, as {@code @findingsAbout}. */
+/**
+ * Looks up the auditors' findings that concern one audit entry, for that entry's page. Templates use it as
+ * {@code @findingsAbout}.
+ */
 @Component
 public class FindingsAbout {
 

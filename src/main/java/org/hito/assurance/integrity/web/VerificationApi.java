@@ -11,7 +11,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The integrity checks in the REST API; for auditors. */
+/** The REST endpoints with which auditors check the audit log and the database records for tampering. */
 @RestController
 class VerificationApi {
 

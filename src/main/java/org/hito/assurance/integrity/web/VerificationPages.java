@@ -17,7 +17,7 @@ import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 
-/** The integrity check of one initiative and of everything; for auditors. */
+/** The pages on which auditors check one initiative, or all data, for tampering. */
 @Controller
 class VerificationPages {
 

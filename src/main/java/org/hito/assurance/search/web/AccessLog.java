@@ -26,7 +26,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.util.StringUtils;
 import org.springframework.web.servlet.HandlerMapping;
 
-/** Decides what a response adds to the audit log: every download by a signed-in user, and everything else that an auditor reads. */
+/**
+ * Records read access in the audit log: every download by a signed-in user, and every page or API response that an
+ * auditor reads.
+ */
 @Component
 class AccessLog {
 

@@ -11,7 +11,10 @@ import org.hito.workflow.task.TaskScope;
 import org.hito.workflow.task.TaskScopes;
 import org.springframework.stereotype.Component;
 
-/** Scopes the tasks of a consultation: they belong to its initiative, are due at its deadline, and are each for one person. */
+/**
+ * Supplies the initiative, the due date and the assignee of the tasks in which advisers answer a consultation. Each
+ * task is due at the consultation's deadline, and only the consulted adviser may do it.
+ */
 @Component
 class AdvisoryOpinionTasks implements TaskScopes {
 

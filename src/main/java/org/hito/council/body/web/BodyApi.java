@@ -12,7 +12,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Reads bodies through the API. */
+/** The REST endpoints for reading councils and committees with their seats. */
 @RestController
 class BodyApi {
 

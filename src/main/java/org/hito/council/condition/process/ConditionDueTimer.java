@@ -9,8 +9,8 @@ import org.hito.workflow.engine.ModelBean;
 import org.springframework.stereotype.Component;
 
 /**
- * Supplies the date of a condition's due-date timer. The timer never fires for a condition that has already lapsed and is
- * being met late.
+ * Supplies the date of the BPMN timer that fires when a condition of a council's approval is overdue. The timer never
+ * fires for a condition that has already lapsed and is being met late.
  */
 @Component("conditionOver")
 public class ConditionDueTimer implements ModelBean {

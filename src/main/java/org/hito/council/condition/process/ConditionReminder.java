@@ -8,8 +8,9 @@ import org.hito.workflow.engine.ModelBean;
 import org.springframework.stereotype.Component;
 
 /**
- * Supplies the timer that reminds a condition's owner. It is a cycle rather than a date, so that a timer remains to be moved
- * if the due date is extended after the reminder. The cycle's second run is never reached on its own.
+ * Supplies the BPMN timer expression for the reminder that a condition of a council's approval is due soon. It is a
+ * cycle rather than a date, so that a timer remains to be moved if the due date is extended after the reminder. The
+ * cycle's second run is never reached on its own.
  */
 @Component("conditionReminder")
 public class ConditionReminder implements ModelBean {

@@ -6,7 +6,7 @@ import org.hito.council.decision.DecisionRegister;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Lets the page of a closed round show its entry in the decision register. */
+/** Looks up the decision that a council's voting round produced, for display on the round's page. */
 @Component
 class RoundDecision {
 
