@@ -1,6 +1,6 @@
 package org.hito.command;
 
-/** The subject of a command that acts on no record, and the result of a command that has none of its own. */
+/** A placeholder type, like {@code Void}, for a command that acts on no record or has no result of its own. */
 public enum None {
     NONE
 }

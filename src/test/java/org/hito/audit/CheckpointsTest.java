@@ -24,7 +24,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.util.FileSystemUtils;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Checks that external checkpoints reveal changes by the database's owner, however old, and raise no false alarms. */
+/**
+ * Checks that checkpoints (signed snapshots of the audit log's hashes, stored outside the database) reveal tampering by
+ * the database's owner, however old, and raise no false alarms.
+ */
 class CheckpointsTest {
 
     @TempDir

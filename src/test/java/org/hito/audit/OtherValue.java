@@ -4,7 +4,7 @@ import java.util.function.BooleanSupplier;
 import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** Builds the SQL for a different value of the same type as a column's current one. */
+/** Builds the SQL expression with which tampering tests change a column to a different value of the same type. */
 final class OtherValue {
 
     /** Replacement characters, including all that could confuse a parser. */

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 
-/** Measures several things alternately, so that other load on the machine affects them equally. */
+/**
+ * Runs the competing sides of a benchmark alternately and returns their medians, so that other load on the machine
+ * affects them equally.
+ */
 final class Turns {
 
     /** Work that returns its cost or its throughput. */

@@ -7,7 +7,7 @@ import java.lang.annotation.Target;
 import org.hito.testing.DemoTest;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A test of pages in a real browser, on the running application with the demonstration community. */
+/** Marks a test that opens pages in a real browser, on the running application with the demonstration data. */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(Browsers.class)

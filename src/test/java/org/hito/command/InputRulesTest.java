@@ -40,7 +40,7 @@ import tools.jackson.databind.exc.MismatchedInputException;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The rules for text, numbers and dates apply to forms, commands and controllers alike. */
+/** Checks that the same validation of text, numbers and dates applies to forms, commands and controllers. */
 @HitoTest
 class InputRulesTest {
 

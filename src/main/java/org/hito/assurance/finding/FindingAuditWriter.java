@@ -6,7 +6,7 @@ import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.springframework.stereotype.Component;
 
-/** Writes the audit entries of findings. */
+/** Writes the audit entries of findings: auditors' requests for an explanation or correction. */
 @Component
 class FindingAuditWriter {
 

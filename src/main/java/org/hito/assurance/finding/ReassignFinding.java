@@ -28,7 +28,7 @@ import org.hito.workflow.task.TaskOperations;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
 
-/** Reassigns an unanswered finding, for example because its owner has left. */
+/** An auditor reassigns an unanswered finding, for example because the person who had to answer it has left. */
 @CommandRoute(
         name = "hand-on-finding",
         summary = "Reassign an unanswered finding",

@@ -13,7 +13,10 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.Arrays;
 
-/** A destination that stores checkpoint copies by name. Existing copies are never overwritten. */
+/**
+ * A folder or HTTP endpoint that stores copies of the audit log's signed checkpoint files by name. Existing copies are
+ * never overwritten.
+ */
 interface CheckpointDestination {
 
     /** @param content the expected content; if it differs, either the copy or the original was changed */

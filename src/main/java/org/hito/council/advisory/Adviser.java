@@ -6,7 +6,7 @@ import org.hito.council.body.FirmPost;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An adviser who was consulted, with the seat held on that day.
+ * A member of an advisory council who was asked for an opinion, with the seat that they held on that day.
  *
  * @param given null until the adviser has answered
  */

@@ -23,8 +23,8 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Ends a consultation and names the advisers who did not answer. The process does so when all have answered or the deadline has
- * passed, and the director may do it earlier.
+ * Ends a consultation of an advisory council, and records which advisers did not answer. The process does so when all
+ * have answered or the deadline has passed, and the director may do it earlier.
  */
 @CommandRoute(
         name = "close-consultation",

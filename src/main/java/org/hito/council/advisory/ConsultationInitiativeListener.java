@@ -13,7 +13,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Closes open consultations when their initiative is withdrawn, and extends their deadlines by the time that it was on hold. */
+/**
+ * Closes the open consultations of an advisory council when their initiative is withdrawn. When the initiative resumes
+ * after a hold, it extends their deadlines by the length of the hold.
+ */
 @Component
 class ConsultationInitiativeListener {
 

@@ -14,7 +14,7 @@ import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.springframework.stereotype.Component;
 
-/** Writes the audit entries of a consultation to the stream of its initiative. */
+/** Writes the audit entries of a consultation of an advisory council to its initiative's audit log. */
 @Component
 class OpinionAuditWriter {
 

@@ -15,8 +15,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /**
- * Finds the next session of each body. Its date may be shown to anyone waiting for the body's decision, although fewer users
- * can see the session itself.
+ * Finds the next session of each council or committee. Its date may be shown to anyone waiting for a decision, although
+ * fewer users can see the session itself.
  */
 @Component
 public class NextSessions {

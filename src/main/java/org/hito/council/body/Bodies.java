@@ -16,7 +16,7 @@ import org.hito.platform.RequestCache;
 import org.hito.platform.past.AsOfReader;
 import org.springframework.stereotype.Component;
 
-/** Loads bodies and their current members, for other modules and for pages. */
+/** Loads bodies (councils and committees) and their current members, for other modules and for pages. */
 @Component
 public class Bodies implements SeatsOfPerson {
 

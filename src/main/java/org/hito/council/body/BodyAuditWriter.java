@@ -12,7 +12,7 @@ import org.hito.council.rule.RuleFields;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Writes the audit entries of a body: its seats, their holders and its voting rule. */
+/** Writes the audit entries of a council or committee: changes to its seats, their holders and its voting rule. */
 @Component
 class BodyAuditWriter {
 

@@ -6,7 +6,7 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
 import org.springframework.stereotype.Component;
 
-/** Loads the body that a command changes. */
+/** Loads the council or committee that a command changes. */
 @Component
 class BodyLoader implements SubjectLoader<Body> {
 

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** SQL access to bodies, their seats and tenures. */
+/** SQL access to councils and committees, their seats and their members' terms. */
 @Component
 public class BodyTable {
 

@@ -8,7 +8,7 @@ import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.springframework.context.ApplicationEventPublisher;
 
-/** The holder of a seat or the administrator removes its substitute, from today on. */
+/** The holder of a council seat or an administrator removes the seat's substitute voter, from today on. */
 @CommandRoute(
         name = "end-substitute",
         summary = "Remove the substitute of a seat",

@@ -6,7 +6,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Finds the work that a council has not finished. */
+/** Checks whether a council has unfinished work, such as undecided matters, open sessions or unsigned minutes. */
 @Component
 class PendingMatters {
 

@@ -1,6 +1,6 @@
 package org.hito.council.body;
 
-/** A seat's position in its body: chair or member. */
+/** A seat's position in its council or committee: chair or member. */
 public enum Position {
     CHAIR,
     MEMBER

@@ -7,7 +7,7 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 
-/** Makes a retired body active again. Its seats are vacant. */
+/** Makes a retired council or committee active again. Its seats are vacant. */
 @CommandRoute(
         name = "reinstate-body",
         summary = "Make a retired body active again",

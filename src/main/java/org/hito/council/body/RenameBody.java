@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DuplicateKeyException;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Renames a body. Its decisions, sessions and minutes keep the name that it had at their time. */
+/** Renames a council or committee. Its decisions, sessions and minutes keep the name that it had at their time. */
 @CommandRoute(
         name = "rename-body",
         summary = "Rename a body",

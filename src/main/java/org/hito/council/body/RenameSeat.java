@@ -16,7 +16,10 @@ import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 
-/** Corrects the institution and the sector of a seat. Earlier votes and minutes keep the values that they had. */
+/**
+ * Corrects the institution and the sector (public or private) that a council seat represents. Earlier votes and minutes
+ * keep the values that they had.
+ */
 @CommandRoute(
         name = "rename-seat",
         summary = "Correct the institution or the sector of a seat",

@@ -4,7 +4,7 @@ import org.hito.platform.BadInput;
 import org.hito.platform.InvisibleCharacters;
 import org.jspecify.annotations.Nullable;
 
-/** Checks the required fields of commands on bodies. A missing field is a bad request. */
+/** Checks the required input fields of commands on councils and their seats. A missing field is a bad request. */
 final class RequiredFields {
 
     private static final int MAX_LENGTH = 200;

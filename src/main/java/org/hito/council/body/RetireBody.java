@@ -11,7 +11,7 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 
-/** Retires a body that has nothing left to do, and vacates its seats. Its decisions and minutes stay. */
+/** Retires a council or committee that has no open work, and vacates its seats. Its decisions and minutes stay. */
 @CommandRoute(
         name = "retire-body",
         summary = "Retire a body that has no open work",

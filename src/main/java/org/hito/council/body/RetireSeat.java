@@ -8,7 +8,7 @@ import org.hito.command.ReasonRequest;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 
-/** Removes a seat from a body and ends its holder's term. Earlier votes and minutes keep the seat. */
+/** Removes a seat from a council or committee and ends its holder's term. Earlier votes and minutes keep the seat. */
 @CommandRoute(
         name = "retire-seat",
         summary = "Remove a seat from a body",

@@ -10,9 +10,9 @@ import org.hito.platform.BadInput;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that a body has enough seats for the head counts in its voting rule, without which it could never decide. A rule
- * that needs more members than there are seats is rejected, unless the body has no seats yet. Later vacancies cannot be
- * rejected, so the body shows a warning instead. Proportional thresholds are always reachable.
+ * Checks that a council has enough seats for the fixed numbers in its voting rule, such as a quorum of five. A rule
+ * that needs more members than there are seats is rejected, unless the council has no seats yet. Later vacancies cannot
+ * be rejected, so a warning is shown instead. Proportional thresholds are always reachable.
  */
 public final class RuleReachability {
 

@@ -8,7 +8,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Stores the past, current and future voting rules of bodies. */
+/** Stores the past, current and future voting rules of councils and committees. */
 @Component
 public class RuleVersions {
 

@@ -7,7 +7,7 @@ import org.hito.initiative.KnownFirms;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A seat of a body, as held on a given day.
+ * A seat in a council or committee, with the person who holds it on a given day.
  *
  * @param holder null while the seat is vacant
  * @param until the last day of the tenure, or null if it is open-ended

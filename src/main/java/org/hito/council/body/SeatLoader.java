@@ -18,7 +18,7 @@ import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Loads the seat that a command changes, and checks who may sit in a body. */
+/** Loads the council seat that a command changes, and checks whether a person is eligible to hold a seat. */
 @Component
 class SeatLoader implements SubjectLoader<SeatContext> {
 

@@ -9,7 +9,9 @@ import org.hito.workflow.task.PendingAction;
 import org.hito.workflow.task.PendingActions;
 import org.springframework.stereotype.Component;
 
-/** Alerts the chair and administrators to a body that has too few members for its voting rule. */
+/**
+ * Alerts a council's chair and the administrators when the council has too few members to ever meet its voting rule.
+ */
 @Component
 class UnreachableRulePendingActions implements PendingActions {
 

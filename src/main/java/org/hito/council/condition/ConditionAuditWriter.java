@@ -10,7 +10,10 @@ import org.hito.audit.AuditStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Writes the audit entries of a condition, in the stream of its initiative or, if it has none, of its body. */
+/**
+ * Writes the audit entries of a condition that a council attached to an approval. They go to the initiative's audit
+ * stream or, if there is no initiative, to the council's.
+ */
 @Component
 class ConditionAuditWriter {
 

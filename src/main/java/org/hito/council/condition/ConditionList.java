@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Lists the conditions that the current user can see, earliest due date first. */
+/** Lists the conditions attached to council approvals that the current user can see, earliest due date first. */
 @Component
 public class ConditionList implements SubjectLoader<ConditionContext> {
 

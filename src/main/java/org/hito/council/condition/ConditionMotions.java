@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Stores the motions that ask a body to waive or extend a condition. */
+/** Stores the requests that a council vote on waiving or extending a condition of its approval. */
 @Component
 class ConditionMotions {
 

@@ -10,7 +10,7 @@ import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 
 /**
- * The current user's permissions on a set of conditions, loaded once for all of them.
+ * The current user's permissions on some conditions of council approvals, loaded once for all of them.
  *
  * @param chaired bodies that the user chairs today
  * @param recused matters from which the user is recused

@@ -10,7 +10,10 @@ import org.hito.workflow.task.TaskOperations;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Advances the {@code condition-follow-up} process and moves its timers after a condition has changed. */
+/**
+ * Starts and advances the {@code condition-follow-up} process, which tracks a condition of a council's approval, and
+ * moves its timers when the condition changes.
+ */
 @Component
 class ConditionProcess {
 

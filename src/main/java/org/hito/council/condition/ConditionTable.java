@@ -15,7 +15,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Reads and writes conditions. Lock a condition before changing it. */
+/** SQL access to the conditions that councils attach to approvals. Lock a condition before changing it. */
 @Component
 class ConditionTable {
 

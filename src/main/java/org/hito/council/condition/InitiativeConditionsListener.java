@@ -18,7 +18,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Pauses, postpones or drops the conditions of an initiative when it is put on hold, resumed or closed. */
+/**
+ * Updates the open conditions of a council's approvals when their initiative changes status. A hold pauses them,
+ * resuming postpones their due dates, and closing drops them.
+ */
 @Component
 class InitiativeConditionsListener {
 

@@ -8,7 +8,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Reassigns open conditions to the successor when an initiative's director or team changes. */
+/**
+ * Reassigns the open conditions of a council's approvals to the successor when the director or team member who has to
+ * meet them leaves the initiative.
+ */
 @Component
 public class ReassignConditions {
 

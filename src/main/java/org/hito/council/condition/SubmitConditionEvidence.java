@@ -9,7 +9,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** The owner of a condition submits evidence that it was met, possibly after the due date. */
+/**
+ * The person responsible for a condition of a council's approval submits evidence that it was met, possibly after the
+ * due date.
+ */
 @Component
 public class SubmitConditionEvidence {
 

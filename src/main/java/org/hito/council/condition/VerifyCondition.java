@@ -13,8 +13,8 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Verifies the evidence for a condition: accepts it, or sends it back with a reason. The verifier must not be the person who
- * submitted it.
+ * Verifies the evidence that a condition of a council's approval was met: accepts it, or sends it back with a reason.
+ * The verifier must not be the person who submitted it.
  */
 @Component
 public class VerifyCondition {

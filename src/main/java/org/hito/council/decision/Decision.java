@@ -14,7 +14,7 @@ import org.hito.initiative.Phase;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A decision of a body. It has the id of the round that made it.
+ * A decision of a council or committee. It has the id of the voting round that made it.
  *
  * @param submission how often the matter came before the body, this time included
  * @param number of the round within the matter

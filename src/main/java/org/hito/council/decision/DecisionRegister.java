@@ -25,7 +25,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Lists and searches decisions, newest first. Returns only those whose rounds the current user may open. */
+/** Lists and searches council decisions, newest first. It returns only those whose vote the current user may see. */
 @Component
 public class DecisionRegister {
 

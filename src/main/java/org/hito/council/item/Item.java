@@ -9,7 +9,8 @@ import org.hito.initiative.Phase;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A matter: a question put to a body. It is decided in one or more numbered rounds, of which only the last may be open.
+ * A matter: a question put to a council or committee for a vote. It is decided in one or more numbered voting rounds,
+ * of which only the last may be open.
  *
  * @param project set for a project at a gate, else null
  * @param submission how often the same matter came before the body, this time included

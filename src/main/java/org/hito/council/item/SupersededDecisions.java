@@ -9,7 +9,7 @@ import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Finds which decision superseded which. Both stay readable and link to each other. */
+/** Finds which council decision replaced which earlier one. Both stay readable and link to each other. */
 @Component
 public class SupersededDecisions {
 

@@ -7,7 +7,7 @@ import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.springframework.stereotype.Component;
 
-/** Writes the audit entries of action items, in the stream of their body. */
+/** Writes the audit entries of action items (tasks assigned in a session's minutes) to their council's audit stream. */
 @Component
 class ActionItemAuditWriter {
 

@@ -26,7 +26,9 @@ import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.web.util.HtmlUtils;
 
-/** Checks that a decision's proof can be verified with only the zip file and a JVM. */
+/**
+ * Checks that the proof of a council decision (a ZIP file for auditors) can be verified with only that file and a JVM.
+ */
 @HitoTest
 class DecisionProofTest {
 

@@ -13,7 +13,7 @@ import org.hito.audit.AccessAuditWriter;
 import org.junit.jupiter.api.Test;
 import org.springframework.mock.web.MockHttpServletResponse;
 
-/** Checks that a proof is sent completely or not at all. */
+/** Checks that a proof (a ZIP file that auditors verify offline) is sent completely or not at all. */
 class ProofZipDownloadTest {
 
     private final ProofZipDownload send = new ProofZipDownload(mock(AccessAuditWriter.class));

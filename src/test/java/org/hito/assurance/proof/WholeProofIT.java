@@ -31,7 +31,10 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.web.util.HtmlUtils;
 
-/** Checks that proofs of all demonstration data verify offline, both for the community and by initiative. */
+/**
+ * Exports proofs (ZIP files for auditors) of all demonstration data, as a whole and by initiative, and checks that they
+ * verify offline.
+ */
 @DemoTest
 class WholeProofIT {
 

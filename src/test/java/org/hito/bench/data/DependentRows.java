@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Finds the rows that depend on a record: those that refer to it in any column, recursively. People, bodies and settings are
- * shared and left out.
+ * Finds the rows to copy with a record when large benchmark data are made: those that refer to it in any column,
+ * recursively. People, councils and settings are shared by all copies and left out.
  */
 final class DependentRows {
 

@@ -9,7 +9,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** Lists the pages whose data grow with a community, each with the users who open it. */
+/**
+ * Lists the pages whose data grow as an installation is used, each with the users who open it, for performance tests.
+ */
 public final class GrowingPages {
 
     /** @param name the same in every database, unlike the path */

@@ -13,7 +13,10 @@ import org.hito.workflow.task.TaskSubjects;
 import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;
 
-/** Assigns the tasks of a finding: its owner answers it, and its author reviews the answer. */
+/**
+ * Assigns the tasks of an auditor's finding: the person responsible answers it, and the auditor who wrote it reviews
+ * the answer.
+ */
 @Component
 class FindingTasks implements TaskScopes {
 

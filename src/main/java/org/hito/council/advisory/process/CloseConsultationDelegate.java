@@ -6,7 +6,7 @@ import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.hito.council.advisory.CloseConsultation;
 import org.springframework.stereotype.Component;
 
-/** Closes the consultation if it is still open. */
+/** The process step that closes a consultation of an advisory council, if it is still open. */
 @Component
 class CloseConsultationDelegate implements JavaDelegate {
 

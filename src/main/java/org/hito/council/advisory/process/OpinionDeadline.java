@@ -7,7 +7,7 @@ import org.hito.council.advisory.Consultations;
 import org.hito.workflow.engine.ModelBean;
 import org.springframework.stereotype.Component;
 
-/** Gives the process model the deadline of a consultation. */
+/** Supplies the BPMN timer with the deadline by which an advisory council's members must give their opinions. */
 @Component("opinionDeadline")
 public class OpinionDeadline implements ModelBean {
 

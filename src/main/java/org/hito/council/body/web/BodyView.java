@@ -13,7 +13,7 @@ import org.hito.council.rule.CouncilRule;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A body with its current seats.
+ * A council or committee with its current seats and voting rule, as pages and the REST API show it.
  *
  * @param rule the voting rule as text
  * @param ruleSentences the same, sentence by sentence

@@ -28,7 +28,10 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Builds the views of bodies in the user's language. Any signed-in user may see their members and rules. */
+/**
+ * Builds the views of councils and committees in the user's language. Any signed-in user may see their members and
+ * rules.
+ */
 @Component
 public class BodyViews implements ApiView<Body, BodyView> {
 

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.format.annotation.DateTimeFormat;
 
 /**
- * The form input for a voting rule. Omitted fields take the rule pack's values, and an unticked checkbox means false.
+ * The form input for a council's voting rule. An omitted required setting takes the value of the chosen preset
+ * ({@code pack}), an omitted optional limit is switched off, and an unticked checkbox means false.
  *
  * @param from the effective date; today if omitted
  */

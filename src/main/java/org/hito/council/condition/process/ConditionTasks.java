@@ -16,8 +16,8 @@ import org.hito.workflow.task.TaskScopes;
 import org.springframework.stereotype.Component;
 
 /**
- * Defines who may do the tasks of a condition: its owner meets it, and the body's chair or the initiative's secretary
- * verifies it.
+ * Defines who may do the tasks for a condition of a council's approval: the person responsible submits evidence, and
+ * the council's chair or the initiative's secretary verifies it.
  */
 @Component
 class ConditionTasks implements TaskScopes {

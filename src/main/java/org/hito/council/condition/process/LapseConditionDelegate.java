@@ -6,7 +6,10 @@ import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.hito.council.condition.LapseCondition;
 import org.springframework.stereotype.Component;
 
-/** Lapses a condition whose due date passed without evidence. */
+/**
+ * The process step that marks a condition of a council's approval as lapsed, because its due date passed without
+ * evidence.
+ */
 @Component
 class LapseConditionDelegate implements JavaDelegate {
 

@@ -7,7 +7,7 @@ import org.hito.council.condition.LapseCondition;
 import org.hito.workflow.task.Reminders;
 import org.springframework.stereotype.Component;
 
-/** Reminds the owner that a condition is due soon. */
+/** The process step that reminds the person responsible for a condition of a council's approval that it is due soon. */
 @Component
 class RemindOwnerDelegate implements JavaDelegate {
 
