@@ -19,7 +19,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Extracts the facts for a council member's voting brief from the description of a project that is submitted for
- * approval. It does not list the budget items and the contributions, which the text put to the vote already states.
+ * approval. The text put to the vote already states the budget and the contributions.
  */
 @Component
 class ProjectReader implements SubmissionReader {
