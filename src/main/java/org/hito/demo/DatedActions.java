@@ -5,7 +5,10 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A demo storyline of dated actions. Actions on the same day run in the order in which the story lists them. */
+/**
+ * A script that builds demo data from a list of user actions, each with a date. The actions run in date order, and
+ * those of the same day in list order.
+ */
 class DatedActions implements Storyline {
 
     private final DemoActionRunner acts;

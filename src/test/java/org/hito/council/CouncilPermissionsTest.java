@@ -45,7 +45,10 @@ import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilde
 import org.springframework.test.web.servlet.request.RequestPostProcessor;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Checks that every command listed in {@code may} succeeds and every other is rejected, for every user and state. */
+/**
+ * Checks, for every kind of user and every state of a council vote, that the commands which the REST API lists as
+ * allowed (in the field {@code may}) succeed, and that all others are rejected.
+ */
 @HitoTest
 class CouncilPermissionsTest {
 

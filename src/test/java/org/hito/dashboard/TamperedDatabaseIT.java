@@ -54,8 +54,9 @@ import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.test.web.servlet.MockMvc;
 
 /**
- * What the database's owner changes behind the back of a whole community is named, and what nobody changed is quiet.
- * Scenarios that repeat a kind of change on another record, with more checks of the whole database, run in the thorough build only.
+ * Checks that changes made directly in the database, bypassing the application, are detected and reported, and that
+ * untouched demo data raise no alarm. Scenarios that repeat a kind of change on another record, with more checks of the
+ * whole database, run only in the thorough build.
  */
 @DemoTest
 @TestMethodOrder(MethodName.class)

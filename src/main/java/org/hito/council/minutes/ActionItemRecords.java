@@ -14,7 +14,10 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.springframework.stereotype.Component;
 
-/** Declares the record type of the action items agreed in sessions. */
+/**
+ * Declares how the action items agreed in council sessions are audited: their table, their audit events, who may read
+ * them and how long they are retained.
+ */
 @Component
 class ActionItemRecords implements RecordDeclaration {
 

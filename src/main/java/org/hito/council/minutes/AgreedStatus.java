@@ -1,6 +1,9 @@
 package org.hito.council.minutes;
 
-/** The status of an action item. One that was removed from the minutes is dropped. */
+/**
+ * The status of an action item, which is a task agreed in a council session. {@code DROPPED} means that it was removed
+ * from the minutes.
+ */
 public enum AgreedStatus {
     OPEN,
     DONE,

@@ -21,8 +21,8 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * The person who presided approves the minutes, which can then be signed. If the request gives the digest of the text
- * that was read, a text that has changed since is not approved.
+ * The command with which the person who chaired a council session approves its minutes, which can then be signed. The
+ * request may include the hash of the text that the person read; the approval then fails if the text has changed since.
  */
 @Order(1)
 @CommandRoute(

@@ -8,9 +8,9 @@ import org.hito.command.ExtraKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a seat really attended.
+ * The request body that corrects, in draft minutes, how a council member attended the session.
  *
- * @param stay which of the seat's {@code stays} to correct, from 1; omit it to replace them all
+ * @param stay which of the seat's periods of attendance ({@code stays}) to correct, from 1; omit it to replace them all
  * @param mode IN_PERSON, REMOTE, SUBSTITUTE, SUBSTITUTE_REMOTE or ABSENT
  * @param arrived time of day; omit it for the start of the session
  * @param left time of day; omit it for the end of the session

@@ -9,7 +9,10 @@ import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.springframework.core.annotation.Order;
 
-/** A member or attendee comments on a point of a draft during the comment period. */
+/**
+ * The command with which a council member or attendee comments on an agenda item in draft minutes, during the comment
+ * period.
+ */
 @Order(6)
 @CommandRoute(
         name = "comment-on-minutes",

@@ -8,7 +8,7 @@ import org.hito.workflow.task.PendingAction;
 import org.hito.workflow.task.PendingActions;
 import org.springframework.stereotype.Component;
 
-/** Lists unanswered comments on draft minutes as pending actions for their editors. */
+/** Adds the unanswered comments on draft minutes to the pending work of the chair and secretary, who edit the draft. */
 @Component
 class CommentsPendingActions implements PendingActions {
 

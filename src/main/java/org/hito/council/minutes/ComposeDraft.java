@@ -18,8 +18,8 @@ import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
 
 /**
- * Merges the text written by the chair and secretary into the generated minutes. Their text appears untranslated in both
- * languages.
+ * Merges the text that a session's chair and secretary wrote into the generated minutes. Their text appears
+ * untranslated in both the Spanish and the English version.
  */
 @Component
 class ComposeDraft {

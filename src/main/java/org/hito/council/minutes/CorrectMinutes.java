@@ -23,8 +23,8 @@ import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpStatus;
 
 /**
- * The secretary corrects signed minutes with additional ones, which get the body's next number. Both link to each
- * other.
+ * The command with which the secretary corrects signed minutes. Signed minutes never change, so it drafts additional
+ * minutes with the council's next number, and links the two to each other.
  */
 @Order(3)
 @CommandRoute(

@@ -28,7 +28,10 @@ import org.hito.council.session.SessionStatus;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Declares council sessions with their agendas. */
+/**
+ * Declares how council sessions and their agendas are audited, searched and retained, and how their rows are compared
+ * with the audit log.
+ */
 @Component
 class CouncilSessionRecords implements RecordDeclaration {
 

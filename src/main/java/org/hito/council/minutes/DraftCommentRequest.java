@@ -7,7 +7,7 @@ import org.hito.command.ExtraKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member's comment on a point of a draft.
+ * The request body with a council member's comment on an agenda item in draft minutes.
  *
  * @param others unknown keys, which are rejected
  */

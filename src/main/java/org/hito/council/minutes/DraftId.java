@@ -2,5 +2,7 @@ package org.hito.council.minutes;
 
 import java.util.UUID;
 
-/** The result of a command that changes the draft of minutes. The API returns that draft. */
+/**
+ * The id of draft minutes that a command has changed. When a command returns it, the REST API responds with that draft.
+ */
 public record DraftId(UUID minutes) {}

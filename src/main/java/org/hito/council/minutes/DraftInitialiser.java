@@ -9,7 +9,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Stores the generated text of newly drafted minutes, as the fixed base to which the editors' text is added. */
+/**
+ * Stores a copy of the generated text when minutes are drafted. The chair's and secretary's edits are later merged into
+ * this copy, which itself stays unchanged.
+ */
 @Component
 class DraftInitialiser {
 

@@ -3,7 +3,7 @@ package org.hito.council.minutes;
 import java.util.Locale;
 import org.springframework.context.MessageSource;
 
-/** The headings and labels around the editors' text in minutes, in one language. */
+/** Supplies, in one language, the headings for the text that the chair and secretary add to draft minutes. */
 record DraftLabels(MessageSource texts, Locale language) {
 
     private static final Locale OF_RECORD = Locale.forLanguageTag("es");

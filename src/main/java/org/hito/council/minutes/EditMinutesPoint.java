@@ -43,8 +43,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The chair or the secretary edits a point of the draft: its title, the discussion and the agreed tasks. Someone
- * else's newer wording is never overwritten unread.
+ * The command with which the chair or secretary edits an agenda item in draft minutes: its title, its discussion and
+ * the agreed tasks. It never overwrites a newer edit that the user has not seen.
  */
 @Order(4)
 @CommandRoute(

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Links minutes to the matters that ask a body to approve them. */
+/** Stores which agenda item asks a council to approve which draft minutes. */
 @Component
 class MinutesApprovalTable {
 

@@ -7,7 +7,10 @@ import org.hito.council.item.TitleTemplates;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
 
-/** The title and text of the matter that asks a body to approve minutes. They are stored in Spanish and shown in any language. */
+/**
+ * Supplies the title and text of the agenda item that asks a council to approve minutes. They are stored in Spanish and
+ * shown in the reader's language.
+ */
 @Component
 class MinutesApprovalTexts implements TitleTemplates {
 

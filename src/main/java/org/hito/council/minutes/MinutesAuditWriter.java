@@ -9,7 +9,7 @@ import org.hito.platform.CurrentUser;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Writes the audit entries of minutes, in the stream of their body. */
+/** Writes the audit entries about minutes, such as their approval and signing, to the audit log of their council. */
 @Component
 class MinutesAuditWriter {
 

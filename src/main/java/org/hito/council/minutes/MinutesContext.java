@@ -8,9 +8,11 @@ import org.hito.platform.StateConflict;
 import org.springframework.stereotype.Component;
 
 /**
- * The subject of commands on minutes: the minutes, and the current user's part in them.
+ * The data that a command on minutes works with: the minutes, and whether the current user signs them as chair or
+ * secretary.
  *
- * @param target the request, from which some commands read a point number or the version that the user has seen
+ * @param target the request, from which some commands read an agenda item's number or the version that the user has
+ *     seen
  */
 public record MinutesContext(Minutes minutes, MinutesSignerRoles standing, Target target) {
 

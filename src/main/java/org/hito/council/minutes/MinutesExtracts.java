@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * The parts of signed minutes that concern one initiative. Its team may read them, and so may the readers of the
- * minutes, except those who are recused from one of those points.
+ * Produces PDF extracts of signed minutes, each with only the agenda items about one initiative. The initiative's team
+ * and the readers of the minutes may read an extract, unless they have a conflict of interest in one of its items.
  */
 @Component("minutesExtracts")
 public class MinutesExtracts {

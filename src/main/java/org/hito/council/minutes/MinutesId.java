@@ -2,5 +2,7 @@ package org.hito.council.minutes;
 
 import java.util.UUID;
 
-/** The result of a command that creates minutes. The API returns those minutes. */
+/**
+ * The id of minutes that a command has created. When a command returns it, the REST API responds with those minutes.
+ */
 public record MinutesId(UUID id) {}

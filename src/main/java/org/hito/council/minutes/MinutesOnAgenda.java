@@ -6,7 +6,10 @@ import org.hito.platform.StateConflict;
 import org.hito.platform.web.DateFormatter;
 import org.springframework.stereotype.Component;
 
-/** Protects minutes that are on an agenda: only the body may approve them, and their text is frozen while it votes. */
+/**
+ * Restricts draft minutes whose approval is on the agenda of a council session. The chair may no longer approve them
+ * alone, and nobody may edit them during the vote.
+ */
 @Component
 class MinutesOnAgenda {
 

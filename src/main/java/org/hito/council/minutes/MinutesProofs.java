@@ -8,7 +8,10 @@ import org.hito.audit.HistoryEntry;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Finds the audit entry and checkpoint with which minutes can be verified. */
+/**
+ * Finds the data with which a reader can verify that minutes are unchanged: the audit entry that contains the hash of
+ * their text, and a signed checkpoint (a snapshot of the audit log's hashes).
+ */
 @Component
 class MinutesProofs {
 

@@ -25,7 +25,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Declares minutes with their drafts, signatures and signed PDF. */
+/**
+ * Declares how council minutes, with their drafts, signatures and signed PDF, are audited, searched and retained, and
+ * how their rows are compared with the audit log.
+ */
 @Component
 class MinutesRecords implements RecordDeclaration {
 

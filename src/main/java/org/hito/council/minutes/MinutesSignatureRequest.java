@@ -8,7 +8,7 @@ import org.hito.platform.Secret;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A signature.
+ * The request body with which the chair or secretary signs minutes.
  *
  * @param password the signer's password, typed again
  * @param statement what the signer declares; a boolean, or a value without letters, becomes the standard statement

@@ -10,8 +10,8 @@ import org.hito.platform.BadInput;
 import org.hito.platform.Permission;
 
 /**
- * Moves a point to another position in the draft. It keeps its agenda number. A position out of range means the first
- * or the last one.
+ * The command that moves an agenda item to another position in draft minutes. The item keeps its agenda number. A
+ * position out of range means the first or the last one.
  */
 @CommandRoute(
         name = "move-point",

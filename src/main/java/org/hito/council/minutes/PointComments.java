@@ -2,7 +2,7 @@ package org.hito.council.minutes;
 
 import java.util.List;
 
-/** Supplies the comments that the page for editing a point shows above its form. */
+/** Supplies the members' comments on an agenda item in draft minutes, for the page on which that item is edited. */
 public interface PointComments {
 
     /** The view objects for the template. */

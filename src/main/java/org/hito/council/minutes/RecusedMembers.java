@@ -12,7 +12,10 @@ import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.springframework.stereotype.Component;
 
-/** Finds the members who are recused from a point of the minutes, and will nevertheless read its text. */
+/**
+ * Finds the council members who have a conflict of interest in an agenda item. They can still read its text in the
+ * minutes, so the edit page names them.
+ */
 @Component
 class RecusedMembers {
 

@@ -16,7 +16,10 @@ import org.hito.platform.PageOf;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Reads the steps of a round from the audit log, each with the outcomes that were still possible. */
+/**
+ * Reads the course of a council vote from the audit log, for the minutes. Each step, such as a ballot or a recusal,
+ * comes with the outcomes that were still possible after it.
+ */
 @Component
 class RoundStepReader {
 

@@ -7,7 +7,8 @@ import org.hito.command.ExtraKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A correction of a session's formalities. A field that is left out keeps its value.
+ * The request body that corrects two facts in draft minutes: whether the session was ordinary or extraordinary, and
+ * whether its agenda was approved. An omitted field keeps its value.
  *
  * @param others unknown keys, which are rejected
  */

@@ -16,8 +16,8 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.core.annotation.Order;
 
 /**
- * Asks the members to comment on a draft until a given day, which replaces any earlier deadline. The draft cannot be
- * approved before that day has passed.
+ * The command that asks council members to comment on draft minutes until a given day, which replaces any earlier
+ * deadline. The draft cannot be approved before that day has passed.
  */
 @Order(5)
 @CommandRoute(

@@ -13,8 +13,8 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Synchronises the action items of an agenda item with its minutes: starts new ones, drops removed ones and leaves the rest
- * running.
+ * Updates the action items (agreed tasks) of an agenda item after its draft minutes were edited. It starts a follow-up
+ * process for each new one, drops those that were removed and leaves the others unchanged.
  */
 @Component
 public class SyncActionItems {

@@ -15,7 +15,10 @@ import org.springframework.context.MessageSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Removes from the voting log the request and the reasons of each point from which the current user is recused. */
+/**
+ * Filters the voting log, which is the annex of the minutes, for the current user. Where the user has a conflict of
+ * interest in an agenda item, it hides the proposal's text and the voters' reasons.
+ */
 @Component
 public class VotingLogAccess {
 

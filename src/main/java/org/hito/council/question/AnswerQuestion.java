@@ -20,7 +20,10 @@ import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 
-/** The director of the initiative answers a question. The answer is final, so that all members vote on the same one. */
+/**
+ * The command with which an initiative's director answers a council member's question before a vote. The answer cannot
+ * be changed, so that all members vote with the same information.
+ */
 @CommandRoute(
         name = "answer-question",
         summary = "Answer a member's question",

@@ -16,7 +16,10 @@ import org.hito.council.round.RoundPermissions;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 
-/** A member who may vote on an initiative's item asks its director a question, while the vote is open or adjourned. */
+/**
+ * The command with which a council member asks an initiative's director a question about a matter under vote. The
+ * member must be entitled to vote on it, and the vote must be open or adjourned.
+ */
 @CommandRoute(
         name = "ask-director",
         summary = "Ask the director of the initiative a question about the item",

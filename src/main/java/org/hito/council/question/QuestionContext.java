@@ -4,7 +4,8 @@ import java.util.UUID;
 import org.hito.council.item.Item;
 
 /**
- * A question together with the item that it is about.
+ * The data that the command to answer a council member's question works with: the question, and the matter under vote
+ * that it is about.
  *
  * @param round the round on whose page the question is shown
  */

@@ -12,7 +12,10 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.springframework.stereotype.Component;
 
-/** Declares the questions that members put to the director, and the answers. Every vote on the item shows them. */
+/**
+ * Declares how council members' questions to an initiative's director, and the answers, are audited and retained. A
+ * question is shown with every vote on its matter.
+ */
 @Component
 class QuestionRecords implements RecordDeclaration {
 

@@ -11,7 +11,10 @@ import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.springframework.context.ApplicationEventPublisher;
 
-/** The chair adjourns an open round, until a date or until it is resumed. */
+/**
+ * The command with which a council's chair adjourns an open vote, either until a given date or until the chair resumes
+ * it.
+ */
 @CommandRoute(
         name = "adjourn-round",
         summary = "Adjourn an open round, until a date or until it is resumed",

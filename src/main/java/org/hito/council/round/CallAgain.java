@@ -7,8 +7,8 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Records the chair's or secretary's explanation of what changed after a round had no eligible voters left. The process then
- * opens a new round.
+ * Logs why a council vote can be repeated after it ended because no member was eligible to vote. The chair or secretary
+ * explains what has changed, and the BPMN process then opens a new vote.
  */
 @Component
 public class CallAgain {

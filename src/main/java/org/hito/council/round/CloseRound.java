@@ -19,8 +19,9 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Closes a round with its current count. The chair may do so at any time, and the process does it at the deadline. Without a
- * quorum the round lapses and the item is called again.
+ * The command that closes a council vote with the ballots cast so far. The chair may close it early, unless it is a
+ * secret written vote; the BPMN process closes it at the deadline. Without a quorum nothing is decided, and the matter
+ * is put to the vote again.
  */
 @CommandRoute(
         name = "close-round",

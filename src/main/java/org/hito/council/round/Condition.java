@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** An obligation that a conditional approval carries. */
+/** An obligation with a due date, which a council attaches to its approval of a matter. */
 public record Condition(String text, LocalDate due) {
 
     /** Equal texts become one condition with the earliest of their dates, in the order of first appearance. */

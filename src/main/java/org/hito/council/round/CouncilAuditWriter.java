@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Writes the audit entries of matters, rounds and ballots, in the stream of their initiative or, if there is none, of their
- * body.
+ * Writes the audit entries about council votes: submitted matters, voting rounds and ballots. They go to the audit log
+ * of the initiative concerned or, if there is none, to that of the council.
  */
 @Component
 public class CouncilAuditWriter {

@@ -13,7 +13,10 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
 
-/** Closes a locked round, logs the result and publishes it as an event. The process advances afterwards. */
+/**
+ * Closes a council vote, writes the result to the audit log and publishes it as an event. The caller has locked the
+ * vote's row, and advances the BPMN process afterwards.
+ */
 @Component
 class EndRound {
 

@@ -3,7 +3,7 @@ package org.hito.council.round;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.swagger.v3.oas.annotations.Hidden;
 
-/** Why a round is no longer open. */
+/** The reason why a council vote ended. */
 public enum EndedBy {
     SETTLED,
     DEADLINE,

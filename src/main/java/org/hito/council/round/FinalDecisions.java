@@ -2,7 +2,10 @@ package org.hito.council.round;
 
 import org.hito.council.item.Item;
 
-/** Lets another module say which strategic decisions the chair cannot reopen, because a second vote would have no effect. */
+/**
+ * Lets another module mark a council decision as final. The chair cannot reopen such a decision, because a second vote
+ * would have no effect.
+ */
 public interface FinalDecisions {
 
     boolean isFinal(Item item);

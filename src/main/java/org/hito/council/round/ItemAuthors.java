@@ -8,7 +8,10 @@ import org.hito.initiative.Initiatives;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
-/** Finds the people who never vote on an item: its submitter, the initiative's directors and the project's authors. */
+/**
+ * Finds the people who may not vote on a matter before a council because it is their own: its submitter, the directors
+ * of its initiative and the authors of its project.
+ */
 @Component
 class ItemAuthors {
 

@@ -14,7 +14,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Small queries about the latest round of a matter, for its process. */
+/**
+ * Reads what the BPMN approval process needs to know about the latest council vote on a matter, such as its deadline,
+ * its voters and whether it is closed.
+ */
 @Component
 public class LatestRoundQueries {
 

@@ -9,8 +9,8 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Records which seats are present, in person or through a substitute, for a round voted in a session. The caller checks the
- * permission.
+ * Records which council members are present, in person or through a substitute, for a vote at a session. Closes the
+ * vote if its outcome is then certain. The caller checks the permission.
  */
 @Component
 public class NoteAttendance {

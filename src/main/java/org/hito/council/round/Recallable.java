@@ -3,7 +3,10 @@ package org.hito.council.round;
 import java.util.Optional;
 import org.hito.council.item.Item;
 
-/** A kind of submission that its submitter can recall. */
+/**
+ * Implemented for each kind of submission to a council, such as a milestone or an annual plan, that its submitter can
+ * take back before voting begins.
+ */
 public interface Recallable {
 
     boolean covers(Item item);

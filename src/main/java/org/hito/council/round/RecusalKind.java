@@ -1,6 +1,6 @@
 package org.hito.council.round;
 
-/** Why a seat does not vote. */
+/** The reason why a council member is recused (excluded) from a vote. */
 public enum RecusalKind {
     /** Declared by the seat's holder, who may then no longer read the matter's documents. */
     DECLARED,

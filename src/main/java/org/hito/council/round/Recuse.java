@@ -14,8 +14,9 @@ import org.hito.platform.Permission;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The holder of a seat declares a conflict of interest. The seat no longer counts, and its holder no longer reads the documents.
- * If the input names a seat, the holder instead claims a conflict of that seat, and the chair rules on it.
+ * The command with which a council member declares a conflict of interest in a vote. The member's seat then no longer
+ * counts, and the member can no longer read the vote's documents. If the request names another seat, it instead claims
+ * that this seat has a conflict, and the chair rules on the claim.
  */
 @CommandRoute(
         name = "recuse",

@@ -7,7 +7,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Recuses an initiative's new director from its open rounds, because nobody votes on their own matter. */
+/**
+ * Excludes an initiative's new director from the open council votes on that initiative, because nobody votes on their
+ * own matter.
+ */
 @Component
 public class RecuseDirector {
 

@@ -4,7 +4,8 @@ import org.hito.council.rule.Vote;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The reason given with a ballot that was not a plain approval, for the team that has to respond.
+ * The reason that a council member gave with a ballot other than a plain approval. It is passed to the initiative's
+ * team, which has to respond.
  *
  * @param institution of the seat; in a secret vote, an anonymous label
  * @param vote null in a secret vote

@@ -15,8 +15,9 @@ import org.hito.platform.StateConflict;
 import org.springframework.http.HttpStatus;
 
 /**
- * The chair puts a closed decision to the vote again, as a new item that supersedes it. The result is the new item's round.
- * Milestones cannot be reopened, because their process decides when they return to the council.
+ * The command with which the chair puts a council decision to the vote again, as a new matter that supersedes it.
+ * Returns the new voting round. Only strategic matters can be reopened here; a milestone's own process decides when it
+ * returns to the council.
  */
 @CommandRoute(
         name = "reopen-decision",

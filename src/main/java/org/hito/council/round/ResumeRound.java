@@ -6,7 +6,10 @@ import org.hito.command.None;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 
-/** The chair takes up an adjourned item before its date, which opens a new round. */
+/**
+ * The command with which a council's chair resumes an adjourned vote, without waiting for a date that was set. This
+ * opens a new voting round.
+ */
 @CommandRoute(
         name = "resume-round",
         summary = "Resume an adjourned item in a new round",

@@ -19,7 +19,10 @@ import org.hito.audit.record.RecordType;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Declares who may vote in a round: the seats at its opening, less those recused for a conflict of interest. */
+/**
+ * Declares how the voter roll of a council vote is audited and retained. The roll lists the seats at the opening of the
+ * vote, and which of them are recused for a conflict of interest.
+ */
 @Component
 class RollRecords implements RecordDeclaration {
 

@@ -14,8 +14,8 @@ import org.hito.council.rule.Vote;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A seat on the voter roll of a round, with its ballot. It follows changes of holder and substitute until it votes or is
- * recused.
+ * One council seat in the list of voters (the roll) of a vote, with its ballot. Its holder and substitute are kept up
+ * to date until the seat votes or is recused.
  *
  * @param holder in whose name it votes, or null if it was vacant when the round opened
  * @param substitute who may vote for the holder, if the round's rule allows it
@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param interested its institution is an interested party, so a recusal is proposed
  * @param claims other members' claims of a conflict of interest, oldest first
  * @param firstHolder the holder at the opening, or null if the seat has not changed since
- * @param vacated the holder has left without voting, and no successor may vote; the seat stays in the base of the quorum
+ * @param vacated the holder has left without voting, and no successor may vote; the seat stays in the base of the
+ *     quorum
  * @param today who occupies the seat now; null if that no longer matters, or the round is just being opened
  */
 public record RollSeat(

@@ -8,8 +8,9 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Updates open rounds after changes that no seat command announces: a substitute's last day has passed, or an account has changed.
- * Ballots do not depend on this job, because each one is checked against the seat's current occupants.
+ * An hourly job that updates the voter lists of open council votes. It catches changes that publish no event: a
+ * substitute's last day has passed, or a user account has changed. Ballots do not depend on this job, because each one
+ * is checked against the seat's current holder and substitute.
  */
 @Component
 class RollUpdateJob {

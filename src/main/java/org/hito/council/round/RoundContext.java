@@ -5,8 +5,9 @@ import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 
 /**
- * The subject of commands on a round: the round, and the current user's relation to it. The methods that begin with {@code as}
- * check the user's role, and those that begin with {@code while} check the state of the round and of its initiative.
+ * The data that a command on a council vote works with: the voting round and the current user's permissions for it.
+ * Methods named {@code as...} check the user's role. Methods named {@code while...} check the state of the round and of
+ * its initiative.
  */
 public record RoundContext(Round round, RoundPermissions reader) {
 

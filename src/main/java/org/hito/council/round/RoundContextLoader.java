@@ -15,7 +15,10 @@ import org.hito.platform.CurrentUser;
 import org.hito.platform.Ids;
 import org.springframework.stereotype.Component;
 
-/** Loads the current user's relation to rounds, and the subject of commands on a round. */
+/**
+ * Loads a council voting round together with the current user's permissions for it, as the input of a command. Also
+ * builds those permissions for lists of rounds.
+ */
 @Component
 public class RoundContextLoader implements SubjectLoader<RoundContext> {
 

@@ -4,6 +4,9 @@ import java.util.UUID;
 import org.hito.initiative.Phase;
 import org.jspecify.annotations.Nullable;
 
-/** A round ended without a quorum; the item is called again. Published in the lapsing transaction. */
+/**
+ * Event: a council vote ended without a quorum, so its matter will be put to the vote again. Published in the
+ * transaction that ends the vote.
+ */
 public record RoundLapsed(
         UUID round, UUID item, @Nullable UUID initiative, @Nullable Phase phase, boolean nobodyLeft) {}

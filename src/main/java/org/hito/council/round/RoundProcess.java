@@ -14,7 +14,9 @@ import org.hito.workflow.task.TaskRow;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Advances the {@code council-approval} process, its timers and its tasks after a round has changed. */
+/**
+ * Advances the BPMN process {@code council-approval}, with its timers and user tasks, after a council vote has changed.
+ */
 @Component
 public class RoundProcess {
 

@@ -25,7 +25,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Component;
 
-/** Loads rounds with their rolls and ballots. Lock a round before changing it. */
+/** Loads council voting rounds with their lists of voters and their ballots. Lock a round before changing it. */
 @Component
 class RoundTable {
 

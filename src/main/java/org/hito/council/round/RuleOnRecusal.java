@@ -16,7 +16,10 @@ import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 
-/** The chair rules on a claimed conflict of interest, with reasons. An upheld claim has the effect of a declared recusal. */
+/**
+ * The command with which the chair upholds or dismisses, with reasons, a claim that a council member has a conflict of
+ * interest. If the claim is upheld, that member is excluded from the vote.
+ */
 @CommandRoute(
         name = "rule-on-recusal",
         summary = "Uphold or dismiss a claimed conflict of interest",

@@ -18,8 +18,9 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Opens, records and counts the rounds of a session: one per agenda item, among those present, voted on devices or by show
- * of hands. The caller has locked the session and checked the permission.
+ * Opens and counts the votes of a council session, and records shows of hands. Each agenda item has one voting round
+ * among the members present, who vote on their devices or by hand. The caller has locked the session and checked the
+ * permission.
  */
 @Component
 @Transactional(propagation = Propagation.MANDATORY)

@@ -16,8 +16,9 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Updates the voter rolls of open rounds when a body's members change. The uncast vote of a seat passes to its current
- * holder and substitute, with its task. A seat that has voted or is recused keeps the names under which that happened.
+ * Updates the voter lists (rolls) of a council's open votes when its members change. If a seat has not voted yet, its
+ * vote and its voting task pass to its current holder and substitute. A seat that has voted or is recused keeps the
+ * names that it had at that time.
  */
 @Component
 class UpdateRolls {

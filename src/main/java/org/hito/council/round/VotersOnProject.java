@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /**
- * Finds everyone with a seat in the open rounds on a project, including recused members and substitutes. None of them may
- * become its author.
+ * Finds the voters of the open council votes on a project, including recused members and substitutes. None of them may
+ * become an author of that project.
  */
 @Component
 public class VotersOnProject {

@@ -3,7 +3,10 @@ package org.hito.council.round;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
-/** Takes candidates who are no longer eligible off the ballot. They do not return to it in the same round. */
+/**
+ * Removes candidates who are no longer eligible from the ballot of an open council election. They cannot return in the
+ * same voting round.
+ */
 @Component
 class WithdrawCandidates {
 

@@ -11,8 +11,8 @@ import org.hito.council.rule.ChoicePolicy.Marks;
 import org.hito.council.rule.ChoicePolicy.Result;
 
 /**
- * The count of an election or choice at one moment. Any ballot may change the winners, so its round never closes before all
- * have voted or the deadline has passed.
+ * The count, at one moment, of a council election or of a vote among several options. Any ballot may change the
+ * winners, so the result is never treated as certain until everyone has voted.
  *
  * @param withdrawn the numbers of the candidates who left the ballot
  * @param tally the equivalent ordinary tally: approved if anything was chosen, otherwise returned

@@ -8,13 +8,13 @@ import org.hito.platform.BadInput;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The voting rule of a body, frozen into a round when it opens. The Chamber's method defines no voting rule, so all of it is
- * configurable.
+ * The voting rule of a council or committee: its quorum, majority and deadlines. Each vote stores a copy of the rule
+ * when it opens. The cluster method that Hito follows prescribes no voting rule, so all of it is configurable.
  *
- * @param pack the rule pack that it follows or was derived from
+ * @param pack the name of the preset ({@code RulePack}) that it follows or was derived from
  * @param quorum share or count of the filled, not recused seats
  * @param writtenByAll a written vote is valid only if every seat has voted
- * @param secondCallQuorum the quorum after a call has lapsed, or null for the same one
+ * @param secondCallQuorum the quorum for a vote that is repeated for lack of a quorum, or null for the same one
  * @param minimumApprovals ballots in favour that an approval needs in addition to the threshold; 0 for none
  * @param maximumRejections more rejections than this block an approval; null for no limit
  * @param tieBreakByChair exactly the share is enough if it includes the chair's ballot
@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param conditionsBy who may waive a condition of an approval
  * @param choicesInWriting elections and other choices may also be voted on in writing
  * @param secretBallot the person who puts a matter to the vote may ask for a secret ballot
- * @param waitForAllPresent a vote at a session stays open until everyone present has voted or it is counted; null if it was
- *     left out
+ * @param waitForAllPresent a vote at a session stays open until everyone present has voted or it is counted; null if it
+ *     was left out
  */
 public record CouncilRule(
         String pack,

@@ -5,8 +5,8 @@ import java.util.Locale;
 import org.springframework.context.MessageSource;
 
 /**
- * A sentence about a rule or a count, stored as a message key and arguments, so that pages, the audit log and minutes show
- * the same one in any language.
+ * A sentence that explains a rule or a result, such as the count of a council vote. It is stored as a message key and
+ * arguments, so that pages, the audit log and minutes show the same sentence in any language.
  */
 public record RuleMessage(String key, List<Object> arguments) {
 

@@ -3,9 +3,9 @@ package org.hito.council.rule;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of one seat in a round, as input to the tally.
+ * The state of one council seat in a vote, as input for counting the ballots.
  *
- * @param filled the seat had a holder when the roll was frozen
+ * @param filled the seat had a holder when the vote opened
  * @param attending recorded as present for the matter; a seat that has voted counts as present anyway
  * @param vote the seat's vote, null until it is cast
  */

@@ -5,8 +5,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An exact fraction of the seats or ballots, such as {@code 1/2} or {@code 2/3}. It is above zero, and may be the whole only
- * with {@code atLeast}.
+ * A quorum or majority given as an exact fraction of a council's seats or ballots, such as {@code 1/2} or {@code 2/3}.
+ * It is above zero, and may equal one only with {@code atLeast}.
  *
  * @param atLeast reaching it is enough, written {@code >=2/3}; otherwise it has to be exceeded
  */

@@ -5,7 +5,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The count of a round at one moment.
+ * The count of a council vote at one moment: the ballots, the quorum and the outcomes that are still possible.
  *
  * @param seats filled seats that are not recused (S)
  * @param present of those, the ones that attend or have voted (P); equal to cast in a written vote
@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
  * @param quorumNeeded the ballots, or seats present, that a quorum needs
  * @param byPresence the quorum counts seats present, not ballots
  * @param quorumPossible the remaining seats can still make a quorum
- * @param outcome the result if the round closed now; null if it would lapse
+ * @param outcome the result if the vote closed now; null without a quorum
  * @param settled the missing ballots can no longer change the outcome
  * @param prospects whether each outcome is still possible, in their order
- * @param reasons the same in sentences
+ * @param reasons sentences that explain the quorum and the possible outcomes
  */
 public record Tally(
         int seats,

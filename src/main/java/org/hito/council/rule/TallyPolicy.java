@@ -8,8 +8,8 @@ import org.hito.council.rule.Tally.Prospect;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the ballots of a round by its rule, and explains in sentences which outcomes are still possible. Pages, the REST
- * API, the history and minutes show these sentences.
+ * Counts the ballots of a council vote under its voting rule, and explains in sentences which outcomes are still
+ * possible. Pages, the REST API, the history and minutes show these sentences.
  */
 public final class TallyPolicy {
 

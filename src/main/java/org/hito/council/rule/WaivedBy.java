@@ -1,6 +1,6 @@
 package org.hito.council.rule;
 
-/** Who may waive a condition, or extend it a second time. */
+/** Who may waive a condition that a council attached to an approval, or extend its deadline a second time. */
 public enum WaivedBy {
     /** The chair alone, giving a reason. */
     CHAIR,

@@ -20,8 +20,8 @@ import org.springframework.core.annotation.Order;
 import org.springframework.dao.DuplicateKeyException;
 
 /**
- * Adds a point to the agenda of a session that has not begun. The rule's notice period applies, and everyone who was
- * invited is notified again.
+ * The command that adds an item to the agenda of a council session that has not begun. The council's minimum notice
+ * period applies, and everyone who was invited is notified again.
  */
 @Order(3)
 @CommandRoute(

@@ -17,8 +17,8 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.core.annotation.Order;
 
 /**
- * Cancels a session that has not begun. Its items wait for the next session, but written votes that were running when
- * it was convened resume.
+ * The command that cancels a council session that has not begun. Written votes that were postponed to this session
+ * resume; its other agenda items wait for the next session.
  */
 @Order(2)
 @CommandRoute(

@@ -22,8 +22,8 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Closes a session and counts its open point. Points that were not taken up go to a written vote, or wait for the
- * next session if they can only be decided at one.
+ * The command that closes a council session, and counts the votes on the agenda item that is still open. Items that the
+ * session did not reach go to a written vote, or wait for the next session if they can only be decided at one.
  */
 @Order(7)
 @CommandRoute(

@@ -118,7 +118,7 @@ public class ConveneSession {
         }
 
         /**
-         * A new strategic matter that needs no initiative (Q28).
+         * A new strategic matter that needs no initiative.
          *
          * @param onlyInSession never voted on in writing, such as an election
          * @param heard it is for information only, without a vote

@@ -17,8 +17,9 @@ import org.hito.platform.StateConflict;
 import org.springframework.core.annotation.Order;
 
 /**
- * Counts the votes on the open agenda item, or ends it if it is for information only. The chair may do so at any time,
- * unless the vote is secret. The secretary may do so once everyone present has voted and no objection to a hand is open.
+ * The command that ends the open agenda item of a council session and counts its votes, if it has a vote. The chair may
+ * do so at any time, unless the vote is secret. The secretary, and the chair in a secret vote, must wait until everyone
+ * present has voted. The secretary must also wait while a member disputes how their raised hand was recorded.
  */
 @Order(4)
 @CommandRoute(

@@ -7,7 +7,8 @@ import org.hito.command.ExtraKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A guest, or a member's apologies.
+ * The request body of two commands on a council session: inviting a guest, and sending a member's apologies for
+ * absence.
  *
  * @param name the guest's name and role
  * @param comes true withdraws earlier apologies

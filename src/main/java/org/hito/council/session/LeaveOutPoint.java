@@ -23,7 +23,7 @@ import org.springframework.core.annotation.Order;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Leaves a point out of a session. It goes to a written vote, or waits for another session. */
+/** The command that defers an agenda item of a council session, either to a written vote or to another session. */
 @Order(2)
 @CommandRoute(
         name = "leave-out",

@@ -18,8 +18,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.annotation.Order;
 
 /**
- * Names an acting chair or secretary, or gives an office back. If a session has not begun at its scheduled time, any
- * member may do so, because its chair and its secretary may both be absent.
+ * The command that names an acting chair or secretary for a council session, or returns the role to its regular holder.
+ * If the session has not begun at its scheduled time, any member may do so, because its chair and secretary may both be
+ * absent.
  */
 @Order(9)
 @CommandRoute(

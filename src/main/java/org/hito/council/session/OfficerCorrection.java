@@ -11,7 +11,8 @@ import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Corrects the terms of an officer who was absent for all or part of them. Another attendee gets the missing periods.
+ * Recalculates who was chair or secretary of a council session, after an attendance correction shows that one of them
+ * was absent for some or all of it. Another attendee is recorded in that role for the missing periods.
  *
  * @param session as it was before the correction
  * @param before the officer's seat as it was recorded

@@ -10,7 +10,8 @@ import org.hito.council.body.Position;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides who holds the offices of an open session. Nobody holds both, and a member holds one only while present.
+ * Decides who acts as chair and as secretary of a running council session when people arrive, leave or are named.
+ * Nobody has both roles, and a council member has one only while present.
  *
  * @param session as it was before the change
  * @param seats the attendance after the change

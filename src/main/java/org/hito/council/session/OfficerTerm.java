@@ -5,7 +5,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A period in which a person held an office at a session.
+ * A period in which a person was the chair or the secretary of a council session.
  *
  * @param acting the person is not the body's chair, or not the secretary named in the invitation
  * @param until null while the person holds the office, and if they held it to the end

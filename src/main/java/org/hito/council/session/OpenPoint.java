@@ -16,8 +16,8 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Takes up an agenda point and opens a vote among those present. Without a quorum the point ends at once. A point
- * that is only heard needs no quorum and has no vote.
+ * The command that opens an agenda item at a council session and starts the vote among those present. Without a quorum
+ * the item ends at once. An item that is for information only needs no quorum and has no vote.
  */
 @Order(1)
 @CommandRoute(

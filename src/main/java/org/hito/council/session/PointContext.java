@@ -7,7 +7,10 @@ import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.springframework.stereotype.Component;
 
-/** The subject of commands on one point of a session's agenda. */
+/**
+ * The data that a command on an agenda item works with: the item, its council session and the current user's roles in
+ * that session.
+ */
 public record PointContext(SessionContext parent, AgendaPoint point) {
 
     public Session session() {

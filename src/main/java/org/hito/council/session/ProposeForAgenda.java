@@ -27,7 +27,10 @@ import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.springframework.http.HttpStatus;
 
-/** An initiative's director or professional proposes one of its items for the body's next agenda. */
+/**
+ * The command with which an initiative's director or professional staff proposes one of its pending matters for the
+ * agenda of the council's next session.
+ */
 @CommandRoute(
         name = "propose-for-agenda",
         summary = "Propose an item for its body's next agenda",

@@ -23,7 +23,10 @@ import org.hito.platform.StateConflict;
 import org.hito.workflow.task.InAppNotifications;
 import org.springframework.beans.factory.ObjectProvider;
 
-/** The submitter recalls a submission on which nobody has voted yet. The team can then correct it and submit it again. */
+/**
+ * The command with which a submitter takes back a submission to a council, such as a milestone, before anyone has voted
+ * on it. The initiative's team can then correct it and submit it again.
+ */
 @CommandRoute(
         name = "recall-submission",
         summary = "Recall a submission before anybody has voted",

@@ -11,8 +11,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /**
- * The bodies that a person works for without holding a seat. A secretary serves the bodies that decide on their
- * initiatives, and the whole team of an initiative serves its advisory council.
+ * Finds the councils that a person works for without being a member. A secretary works for the councils that decide on
+ * their initiatives, and an initiative's whole team works for its advisory council.
  */
 @Component
 class ServedBodies {

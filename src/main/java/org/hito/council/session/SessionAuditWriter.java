@@ -12,7 +12,10 @@ import org.hito.council.body.Seat;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Writes the audit entries of a session, in the stream of its body. Its votes are logged with their rounds. */
+/**
+ * Writes the audit entries about a council session to the audit log of its council. Ballots and results are logged
+ * separately, by {@code CouncilAuditWriter}.
+ */
 @Component
 class SessionAuditWriter {
 

@@ -8,7 +8,10 @@ import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.springframework.stereotype.Component;
 
-/** The subject of commands on a session: the session, and the current user's part in it. */
+/**
+ * The data that a command on a council session works with: the session, and the current user's roles in it, such as
+ * chair or secretary.
+ */
 public record SessionContext(Session session, SessionRoles standing) {
 
     public PointContext point(int number) {

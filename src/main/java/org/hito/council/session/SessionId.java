@@ -3,7 +3,7 @@ package org.hito.council.session;
 import java.util.UUID;
 import org.hito.command.Target;
 
-/** Identifies a session. As the result of a command, it makes the API return that session. */
+/** The id of a council session. When a command returns it, the REST API responds with that session. */
 public record SessionId(UUID id) {
 
     static SessionId of(Target target) {

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.springframework.stereotype.Component;
 
-/** Loads the session of a process task, without an access check. */
+/** Loads the council session that a BPMN user task belongs to, without an access check. */
 @Component
 public class SessionOfTask {
 

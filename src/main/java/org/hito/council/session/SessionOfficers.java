@@ -13,7 +13,10 @@ import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.springframework.stereotype.Component;
 
-/** Assigns the offices of a session, logs each change and moves the session's tasks with them. */
+/**
+ * Assigns the chair and the secretary of a council session. Logs each change, and reassigns the session's tasks to the
+ * new holders.
+ */
 @Component
 public class SessionOfficers {
 

@@ -20,7 +20,10 @@ import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 
-/** The proposer withdraws a proposal that is not on an agenda yet. The item keeps waiting for the body. */
+/**
+ * The command with which a user withdraws their proposal to put a matter on a council's next agenda. It works until the
+ * matter is on an agenda. The matter itself still awaits the council's decision.
+ */
 @CommandRoute(
         name = "withdraw-proposal",
         summary = "Withdraw your proposal for the next agenda",

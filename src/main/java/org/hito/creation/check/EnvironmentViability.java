@@ -9,8 +9,8 @@ import org.hito.workflow.engine.Decisions.Evaluation;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Evaluates whether an initiative's environment is favourable: business capacity, institutional capacity, political will and
- * market dynamics (Q11). Its team rates them, and a decision table weighs them.
+ * Evaluates whether an initiative's environment is favourable: business capacity, institutional capacity, political
+ * will and market dynamics. The initiative's team rates these four, and a DMN decision table weighs the ratings.
  */
 public final class EnvironmentViability {
 

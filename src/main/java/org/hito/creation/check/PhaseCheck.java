@@ -5,10 +5,11 @@ import java.util.stream.Stream;
 import org.hito.council.rule.RuleMessage;
 
 /**
- * The result of a phase check. A gap never blocks an initiative, but must be justified in the dossier.
+ * The result of an automatic check of what an initiative still lacks before it submits a phase to the council. A gap
+ * (something missing) never blocks the submission, but the team must justify it.
  *
  * @param reasons a sentence for each point checked
- * @param gaps those that describe something missing
+ * @param gaps the reasons that describe something missing
  * @param source decision table with its version, or the policy's name
  * @param rules rows of the table that applied
  */

@@ -12,7 +12,10 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Stores the latest result of each kind of check per phase and submission. All results are in the audit log. */
+/**
+ * Stores the results of the automatic checks that run before an initiative submits a phase to the council. The table
+ * has the latest result per kind of check and submission; the audit log has all results.
+ */
 @Component
 public class PhaseChecks {
 

@@ -8,7 +8,10 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Lists the gaps that the checks found for the next submission, in the user's language. */
+/**
+ * Lists, in the user's language, what the automatic checks found missing before an initiative's next submission of a
+ * phase to the council.
+ */
 @Component
 public class PhaseGaps {
 

@@ -18,8 +18,8 @@ import org.hito.workflow.engine.Decisions.Evaluation;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Evaluates whether an initiative is ready to operate, on eight criteria such as commitment, strategy and funding (Q12, Q2).
- * They are counted from the dossier's answers and weighed by a decision table.
+ * Evaluates whether an initiative is ready to operate, on eight criteria such as commitment, strategy and funding. The
+ * inputs are counted from its participants and its form answers, and a DMN decision table weighs them.
  */
 final class PhaseReadiness {
 

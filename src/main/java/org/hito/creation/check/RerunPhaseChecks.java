@@ -13,8 +13,8 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Runs a phase's checks again after an answer was corrected. It rejects a correction that opens or closes gaps, because the
- * gaps have already determined the path of the process.
+ * Repeats the automatic checks of an initiative's phase after a form answer was corrected. It rejects a correction that
+ * changes what the checks find missing, because the BPMN process has already branched on the earlier result.
  */
 @Component
 public class RerunPhaseChecks {

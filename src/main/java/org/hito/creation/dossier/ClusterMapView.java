@@ -9,8 +9,9 @@ import org.hito.form.FormValue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The interactive view of a cluster map: as it is or as it should be (Q12), in full or focused on one component's
- * connections. Positions are the same in all views, so that differences stand out.
+ * The view model of the interactive cluster map, a diagram of a cluster's components and their connections. It shows
+ * the current or the desired state, in full or focused on one component. Positions are the same in all views, so that
+ * differences stand out.
  *
  * @param chosen the selected component, or null
  * @param section the dossier step that it comes from

@@ -29,8 +29,8 @@ import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Corrects the answers of a finished step, and updates what depends on them. Anyone who could do the step's task may do so
- * until the milestone is submitted.
+ * Corrects the form answers of a completed task in an initiative's phase, and updates the data that depend on them.
+ * Anyone who could do that task may correct them, until the phase is submitted to the council.
  */
 @Component
 class CorrectStep {

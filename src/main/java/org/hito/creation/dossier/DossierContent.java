@@ -18,7 +18,10 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Builds a phase's dossier as one JSON document: answers, checks, remarks and the hashes of the evidence. */
+/**
+ * Builds the dossier that an initiative submits for a phase, as one JSON document: the form answers, the results of the
+ * checks, the council's remarks and the hashes of the attached files.
+ */
 @Component
 public class DossierContent {
 

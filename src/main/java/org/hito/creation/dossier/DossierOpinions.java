@@ -16,7 +16,10 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Converts the advisory council's opinions to and from a dossier's JSON: every answer, and who gave none. */
+/**
+ * Writes the advisory council's opinions on an initiative into the JSON of its dossier, and reads them back for
+ * display. It includes each adviser's opinion, and the advisers who gave none.
+ */
 @Component
 class DossierOpinions {
 

@@ -20,7 +20,10 @@ import org.hito.initiative.Phase;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Declares dossiers. The page of a vote on a milestone warns of changes to its dossier and to the answers in it. */
+/**
+ * Declares the retention, attached files and integrity warnings of dossiers (the form answers that an initiative
+ * submits for a phase). The page of the council's vote warns if the dossier or its answers differ from the audit log.
+ */
 @Component
 class DossierRecords implements RecordDeclaration {
 

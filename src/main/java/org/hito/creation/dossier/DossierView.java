@@ -10,9 +10,10 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A phase's dossier for display, either live or as submitted.
+ * The view model of a dossier: an initiative's form answers for one phase, either in progress or as submitted to the
+ * council.
  *
- * @param round number of the submission that it is, or is for
+ * @param round the number of this submission or, for work in progress, of the next one
  * @param submitted null for work in progress
  * @param checks the results of the checks, in the user's language
  */

@@ -10,8 +10,8 @@ import org.hito.workflow.migration.StepWaivers;
 import org.springframework.stereotype.Component;
 
 /**
- * Lists the skipped (waived) process steps that a phase's dossier reports to the council. Each appears in the first dossier
- * that is submitted after it.
+ * Lists the skipped (waived) process steps that an initiative must report to the council. Each skipped step appears in
+ * the first dossier (the submission of a phase) that follows it.
  */
 @Component
 class DossierWaivers {

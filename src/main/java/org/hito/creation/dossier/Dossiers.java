@@ -9,7 +9,10 @@ import org.hito.workflow.task.FormEntries;
 import org.hito.workflow.task.FormEntry;
 import org.springframework.stereotype.Component;
 
-/** Reads the form answers entered in each phase. The newest version of each form counts; earlier ones remain stored. */
+/**
+ * Reads the form answers that an initiative's team entered in each creation phase; together they are the phase's
+ * dossier. The newest version of each form counts, and earlier ones remain stored.
+ */
 @Component
 public class Dossiers {
 

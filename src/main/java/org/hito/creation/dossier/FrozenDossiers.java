@@ -15,7 +15,10 @@ import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Stores submitted dossiers; the table rejects any change. */
+/**
+ * Stores dossiers (an initiative's form answers for one phase) exactly as they were submitted to the council. The table
+ * rejects any change.
+ */
 @Component
 public class FrozenDossiers implements FrozenFileReferences {
 

@@ -11,8 +11,8 @@ import org.hito.platform.NotFound;
 import org.springframework.stereotype.Component;
 
 /**
- * Limits councils to the evidence files that were submitted to them, including those for their conditions. The team's drafts
- * are hidden from them.
+ * The access rule that lets council members read only those files of an initiative that were submitted to them, in a
+ * dossier or as evidence for a condition of an approval. The team's drafts stay hidden.
  */
 @Component
 class SubmittedEvidence implements DocumentReadRule, SubmittedFiles {

@@ -34,8 +34,9 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Continues an imported initiative's phase at the step that it has really reached. The existing study goes into the dossier
- * in place of the forms of the finished steps. Checks, consultations and steps that a chamber has added are never skipped.
+ * The command that skips the steps of a phase that an imported initiative completed before it came to Hito. The
+ * director attaches an existing study, which the council receives instead of those steps' forms. Checks, consultations
+ * and steps that a chamber of commerce added to the process are never skipped.
  */
 @CommandRoute(
         name = "attach-study",

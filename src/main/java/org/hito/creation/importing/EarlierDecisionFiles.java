@@ -7,7 +7,10 @@ import org.hito.document.FrozenFileReferences;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** The minutes of decisions that were taken before Hito. They are frozen once the council is asked to confirm them. */
+/**
+ * Checks whether a file is among the minutes of an imported initiative's earlier decisions that the council was asked
+ * to confirm. Such a file stays readable even if it is withdrawn later.
+ */
 @Component
 class EarlierDecisionFiles implements FrozenFileReferences {
 

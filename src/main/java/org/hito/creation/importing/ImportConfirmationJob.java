@@ -13,9 +13,9 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /**
- * Asks a new council to confirm the initiatives that were imported before it existed. Only those seated when a matter is
- * submitted vote on it, and seats are filled one by one, so the job waits until the seats are unchanged between two hourly
- * runs.
+ * An hourly job that asks a new council to confirm the initiatives that were imported before it existed. Only those who
+ * are members when a vote opens can take part, and members are added one by one. The job therefore waits until the
+ * membership is unchanged between two runs.
  */
 @Component
 public class ImportConfirmationJob {

@@ -18,7 +18,10 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Writes the matters that ask the council about imported workbooks, and opens their votes. */
+/**
+ * Opens the council votes that confirm or annul the spreadsheets imported with an initiative's earlier decisions, and
+ * writes the text of those votes.
+ */
 @Component
 class ImportQuestions implements TitleTemplates {
 

@@ -27,8 +27,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Stores the participants, commitments, funding and plan of an imported initiative where the forms of the phases would have
- * put them. They are also saved as answers to those forms, to prefill later ones.
+ * Stores the participants, commitments, funding and plan of an imported initiative, as if its team had entered them in
+ * the normal forms. It also saves them as answers to those forms, to prefill later ones.
  */
 @Component
 class InitiativeDataImporter {

@@ -9,7 +9,10 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.springframework.stereotype.Component;
 
-/** Declares the record types of imported initiatives and the minutes of their earlier milestones. */
+/**
+ * Declares how the import of an initiative that began before Hito is audited and retained, and where the attached
+ * minutes of its earlier milestones are shown.
+ */
 @Component
 class InitiativeImportRecords implements RecordDeclaration {
 

@@ -14,7 +14,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** The director answers the council's remarks and chooses the steps to redo. Existing answers remain. */
+/**
+ * Records that the director has answered the council's remarks on a milestone that was sent back, and which steps of
+ * the phase the team will redo. The existing form answers remain.
+ */
 @Component
 public class AnswerRemarks {
 

@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Declares milestones, including those reached before the initiative was imported, and compares their submitted dossiers
- * with the audit log.
+ * Declares how an initiative's milestones are audited and retained, including those reached before it was imported, and
+ * how they and their submitted dossiers are compared with the audit log.
  */
 @Component
 class MilestoneRecords implements RecordDeclaration {

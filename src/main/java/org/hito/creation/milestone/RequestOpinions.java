@@ -27,7 +27,10 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.JsonNode;
 
-/** Puts the action plan to the initiative's advisory council, if it has one with members (Q31). */
+/**
+ * Asks an initiative's advisory council for its members' opinions on the action plan. Does nothing if the initiative
+ * has no advisory council, or if that council has no members.
+ */
 @Component
 public class RequestOpinions {
 

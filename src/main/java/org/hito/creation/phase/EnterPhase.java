@@ -10,7 +10,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Begins a phase, or re-enters it after its milestone was returned. */
+/**
+ * Moves an initiative into one of its four creation phases, or back into it after the council sent that phase's
+ * milestone back for rework.
+ */
 @Component
 public class EnterPhase {
 

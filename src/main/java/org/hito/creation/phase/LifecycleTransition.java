@@ -10,7 +10,10 @@ import org.hito.workflow.engine.Processes;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
 
-/** The steps that all changes of an initiative's status share: locking in the right order, and notifying modules and the process. */
+/**
+ * The shared steps of every change to an initiative's status, such as a hold or a withdrawal: locking rows in the right
+ * order, publishing the event, and sending a message to the BPMN process.
+ */
 @Component
 public class LifecycleTransition {
 

@@ -10,7 +10,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Records the initiative's official public launch (Q12). */
+/** Records the date and place of an initiative's official public launch. */
 @Component
 public class RecordLaunch {
 

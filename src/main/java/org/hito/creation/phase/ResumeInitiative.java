@@ -26,7 +26,10 @@ import org.springframework.context.event.EventListener;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Ends a hold, at the director's request or on the day that was set. Open deadlines move by the length of the hold. */
+/**
+ * Resumes an initiative that is on hold (paused), at the director's request or on the day that was set. Open deadlines
+ * are postponed by the length of the pause.
+ */
 @CommandRoute(
         name = "resume",
         summary = "Resume an initiative that is on hold, with reasons",

@@ -13,8 +13,8 @@ import org.hito.initiative.KnownFirms;
 import org.springframework.stereotype.Component;
 
 /**
- * Validates the design of an advisory council: nine people from nine different firms of the cluster (Q31), or from firms
- * still to be invited.
+ * Validates the proposed members of an initiative's advisory council: nine people from nine different firms. Each firm
+ * must belong to the cluster, or be a placeholder for a firm that is still to be invited.
  */
 @Component
 public class AdvisorySeats {

@@ -10,7 +10,10 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Placeholder names for firms not yet recruited, so that nine advisory seats can be designed before there are nine firms. */
+/**
+ * Supplies placeholder names for firms that are still to be invited. With them, an initiative can design its advisory
+ * council of nine firms before nine have joined.
+ */
 @Component
 class FirmsToInvite {
 

@@ -8,7 +8,8 @@ import org.hito.platform.CommunityCalendar;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 
 /**
- * The date range of a calendar query: either one span for the whole range, or one span per day to limit each day's entries.
+ * The date range and the limit of a query for calendar entries. The range is queried as one span or, to limit the
+ * entries of each day, as one span per day.
  *
  * @param most the maximum number of entries of one kind per span
  */

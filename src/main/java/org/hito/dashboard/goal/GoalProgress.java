@@ -9,10 +9,11 @@ import org.hito.operation.goal.WorkKind;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the work towards one goal is going, as far as the reader may see it.
+ * The progress of the actions, projects and indicators that are linked to one regional goal, limited to what the reader
+ * may see.
  *
  * @param goal null for the work that has no active goal
- * @param level the worst level of the work; NOT_APPLICABLE if there is none
+ * @param level the worst status among them; NOT_APPLICABLE if there are none
  */
 public record GoalProgress(
         @Nullable Goal goal,

@@ -5,7 +5,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.springframework.stereotype.Component;
 
-/** The periods that the Reports page offers. */
+/**
+ * Lists the reporting periods that a user can choose on the Reports page: the last twelve months, and recent years,
+ * half-years and quarters.
+ */
 @Component
 public class PeriodChoices {
 

@@ -21,7 +21,7 @@ import org.hito.results.reading.IndicatorChart;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Lays out the PDF's part on each initiative. */
+/** Lays out one chapter per initiative for the PDF of the management report: headline numbers, tables and charts. */
 @Component
 class ReportPdfChapters {
 

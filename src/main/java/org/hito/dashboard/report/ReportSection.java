@@ -2,7 +2,10 @@ package org.hito.dashboard.report;
 
 import java.util.List;
 
-/** The tables of the report on one initiative. Spreadsheets refer to columns by position, so add new ones at the end. */
+/**
+ * The tables that the management report has for each initiative, with their columns. Users' spreadsheets refer to
+ * columns by position, so add new columns at the end.
+ */
 enum ReportSection {
     INITIATIVES(
             "reference",

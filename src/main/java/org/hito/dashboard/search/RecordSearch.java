@@ -24,7 +24,10 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Runs the {@link Searchable} declarations of all record types in one statement. Each part stops at its first visible matches. */
+/**
+ * Runs the global text search over all kinds of record in one SQL statement, built from their {@link Searchable}
+ * declarations. Each subquery returns a limited number of the matches that the user may see.
+ */
 @Component
 class RecordSearch {
 

@@ -34,7 +34,10 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Rates single records with the alerts and thresholds that determine the status of their initiative. */
+/**
+ * Rates each plan action, project and indicator of some initiatives as on track, at risk or off track. It uses the same
+ * alerts and thresholds as the initiative's overall status.
+ */
 @Component
 public class RecordStatuses {
 

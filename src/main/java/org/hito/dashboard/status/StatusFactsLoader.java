@@ -26,7 +26,10 @@ import org.hito.results.reading.RatedIndicator;
 import org.hito.workflow.task.TaskOperations;
 import org.springframework.stereotype.Component;
 
-/** Loads the facts of any number of initiatives, with one statement per kind of record. */
+/**
+ * Loads the data from which initiatives' statuses are computed, such as funding, indicators and overdue tasks. It runs
+ * one query per kind of record, however many initiatives there are.
+ */
 @Component
 class StatusFactsLoader {
 

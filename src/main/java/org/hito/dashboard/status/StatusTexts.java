@@ -17,7 +17,7 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.context.support.DefaultMessageSourceResolvable;
 import org.springframework.stereotype.Component;
 
-/** Writes status lines in the reader's language. */
+/** Formats the sentences that explain an initiative's status, such as its alerts, in the reader's language. */
 @Component
 class StatusTexts {
 

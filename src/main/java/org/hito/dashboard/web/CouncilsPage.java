@@ -17,7 +17,10 @@ import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** The home page of council matters. Each list applies its own read rule, so every signed-in person may open it. */
+/**
+ * The start page of the councils section: upcoming sessions, open votes, and recent decisions and minutes. Every
+ * signed-in user may open it, because each list shows only what that user may read.
+ */
 @Controller
 class CouncilsPage {
 

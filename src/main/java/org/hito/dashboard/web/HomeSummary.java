@@ -13,7 +13,9 @@ import org.hito.initiative.InitiativeList;
 import org.hito.initiative.Phase;
 import org.jspecify.annotations.Nullable;
 
-/** The summary with which the home page opens. */
+/**
+ * The summary at the top of the home page: the initiatives by status and phase, what firms gained, and recent results.
+ */
 record HomeSummary(List<Line> lines, Achievements.Totals totals, List<RecentResults.Result> results) {
 
     /** @param phase null for the operation that follows the four phases */

@@ -31,7 +31,10 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The organisations of an initiative, with their contributions and the kinds that are missing. */
+/**
+ * The REST endpoint that lists the organisations that take part in an initiative, with their contributions. It also
+ * returns the required kinds of participant that the initiative still lacks.
+ */
 @RestController
 @ApiTag(ApiSubject.ORGANISATIONS)
 class ParticipantApi {

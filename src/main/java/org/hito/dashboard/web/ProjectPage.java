@@ -31,7 +31,10 @@ import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** The pages of a project: the overview (next gate, next steps, money and decisions), the history and the diagrams. */
+/**
+ * The pages of a project: its overview (next stage review, next steps, money and decisions), its history and its
+ * process diagrams.
+ */
 @Controller
 @RequestMapping("/projects/{id}")
 class ProjectPage {

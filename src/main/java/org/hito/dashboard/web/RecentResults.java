@@ -18,8 +18,8 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
 /**
- * The latest good news of initiatives: approved milestones, and indicators that are on track. Everybody who sees an initiative may read both,
- * and its status has already loaded them.
+ * Finds recent successes of initiatives for the home page: approved milestones, and indicators that are on track.
+ * Everyone who sees an initiative may read both, and computing its status has already loaded them.
  */
 @Component
 class RecentResults {

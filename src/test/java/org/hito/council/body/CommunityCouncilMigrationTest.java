@@ -11,7 +11,10 @@ import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Runs the migration's choice of a council on temporary tables, which the test's transaction rolls back. */
+/**
+ * Checks that the database migration V1602 keeps the community's default council, which used to be the first by name.
+ * It runs on temporary tables, which the test's transaction rolls back.
+ */
 @HitoTest
 @Transactional
 class CommunityCouncilMigrationTest {

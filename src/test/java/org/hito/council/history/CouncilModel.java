@@ -9,7 +9,10 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** Who may act in a council, written from the manual without any of the product's classes. Seat 0 is the chair's. */
+/**
+ * A reference model of who may vote and who presides in a council, with which random tests compare the application. It
+ * is written from the manual and uses no production classes. Seat 0 is the chair's.
+ */
 final class CouncilModel {
 
     static final class Place {

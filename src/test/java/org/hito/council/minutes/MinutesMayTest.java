@@ -21,7 +21,10 @@ import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Checks that every command that minutes list in {@code may} succeeds, and every other is rejected. */
+/**
+ * Checks that the commands on minutes which the REST API lists as allowed (in the field {@code may}) succeed, and that
+ * all others are rejected.
+ */
 @HitoTest
 class MinutesMayTest {
 

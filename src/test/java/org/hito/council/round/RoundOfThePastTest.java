@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
 
-/** Checks that as-of views do not reveal anything about a vote that is hidden today. */
+/** Checks that viewing a council vote as of a past date reveals nothing that is hidden from the user today. */
 @HitoTest
 class RoundOfThePastTest {
 

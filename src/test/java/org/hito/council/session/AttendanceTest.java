@@ -25,7 +25,10 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Presence at a round that is voted in session. */
+/**
+ * Tests how attendance determines the quorum of a vote at a council session, and that a written vote takes no
+ * attendance.
+ */
 @HitoTest
 class AttendanceTest {
 

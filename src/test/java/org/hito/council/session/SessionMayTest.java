@@ -19,7 +19,10 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Checks that every command that a session lists in {@code may} succeeds, and every other is rejected. */
+/**
+ * Checks that the commands on a council session which the REST API lists as allowed (in the field {@code may}) succeed,
+ * and that all others are rejected.
+ */
 @HitoTest
 class SessionMayTest {
 

@@ -8,7 +8,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
 
-/** Checks that the inputs of the readiness table (Q12, Q2) are counted from the dossier. */
+/**
+ * Checks how form answers are counted into the inputs of the decision table that rates whether an initiative is ready
+ * to operate.
+ */
 class ReadinessInputsTest {
 
     private final JsonMapper json = JsonMapper.shared();

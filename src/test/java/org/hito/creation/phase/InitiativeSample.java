@@ -12,7 +12,10 @@ import org.hito.workflow.task.FormCommands;
 import org.hito.workflow.task.TaskForms;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A second initiative of the same director, registered with the wrong name. */
+/**
+ * Test data for the generic test of correcting and annulling records: an initiative that is registered with the wrong
+ * name.
+ */
 class InitiativeSample implements RecordSample {
 
     @Override

@@ -40,7 +40,7 @@ import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 import tools.jackson.databind.node.ArrayNode;
 
-/** Checks that advisers represent firms that are participants of their own cluster (Q31). */
+/** Checks that the members of an initiative's advisory council represent firms that take part in that initiative. */
 @HitoTest
 class AdviserFirmsTest {
 

@@ -12,7 +12,9 @@ import org.hito.initiative.FirmsOfCluster;
 import org.hito.initiative.KnownFirms;
 import org.junit.jupiter.api.Test;
 
-/** Nine advisers are nine people of nine different firms of this cluster (Q31). */
+/**
+ * Checks that the proposed members of an advisory council must be different people from different firms of the cluster.
+ */
 class AdvisorySeatsTest {
 
     @Test

@@ -21,7 +21,10 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Checks that the study behind a hypothesis is attached only once, and that its data are not dated in the future. */
+/**
+ * Tests the form for an initiative's starting hypothesis: a supporting study needs to be attached only once, and its
+ * publication date must not be in the future.
+ */
 @HitoTest
 class AttachedOnceTest {
 

@@ -49,7 +49,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** Compares a drill's prediction with what happens when the institution really leaves. */
+/** Checks that the simulation of an institution leaving an initiative predicts what happens when it really leaves. */
 @HitoTest
 class SimulateDepartureTest {
 

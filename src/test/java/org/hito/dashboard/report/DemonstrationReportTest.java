@@ -23,7 +23,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import tools.jackson.databind.JsonNode;
 
-/** Checks the demonstration's report as its reader would. */
+/** Checks the management report that is generated from the demo data, including its page layout, totals and charts. */
 @DemoTest
 class DemonstrationReportTest {
 

@@ -15,7 +15,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.JsonNode;
 
-/** The budget that the overview and the report show for the current year. */
+/** Tests the current year's budget that an initiative's overview and the management report show. */
 @HitoTest
 class YearFundsTest {
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The default thresholds at their boundaries. */
+/** Tests, at their boundary values, the default thresholds of the DMN table that rates an initiative's status. */
 class StatusTableTest {
 
     @ParameterizedTest

@@ -29,7 +29,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** The page that shows the draft of minutes point by point. */
+/** The page that shows draft minutes by agenda item, and receives the members' comments on them. */
 @Controller
 @RequestMapping("/minutes/{id}")
 class DraftPages {

@@ -12,7 +12,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The recommendations of advisory councils. */
+/** The REST endpoint that lists the recommendations of an advisory council. */
 @RestController
 class RecommendationApi {
 

@@ -7,7 +7,7 @@ import org.hito.council.round.LatestRoundQueries;
 import org.hito.workflow.engine.ModelBean;
 import org.springframework.stereotype.Component;
 
-/** Supplies the timer date on which an adjourned matter is called again. */
+/** Gives the BPMN timer the date on which an adjourned council vote resumes. */
 @Component("adjournedUntil")
 public class AdjournedUntil implements ModelBean {
 

@@ -6,7 +6,10 @@ import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.hito.council.round.CloseRound;
 import org.springframework.stereotype.Component;
 
-/** Closes the round if it is still open at its deadline, and passes how it ended to the process's gateways. */
+/**
+ * The BPMN service task that closes a council vote if it is still open. It stores how the vote ended in the process
+ * variables {@code outcome} and {@code resolution}.
+ */
 @Component
 class CloseRoundDelegate implements JavaDelegate {
 

@@ -13,8 +13,8 @@ import org.hito.workflow.task.TaskSubjects;
 import org.springframework.stereotype.Component;
 
 /**
- * Supplies the initiative, due date and candidates of a round's tasks: the round's deadline, the body's chair and the voters
- * on the roll.
+ * Supplies the details of the user tasks of a council vote: who may do them (the voters, the chair or the secretary),
+ * when they are due, and which initiative and matter they are about.
  */
 @Component
 class CouncilApprovalTasks implements TaskScopes, TaskSubjects {

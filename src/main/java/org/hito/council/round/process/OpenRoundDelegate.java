@@ -9,7 +9,10 @@ import org.hito.council.round.LatestRoundQueries;
 import org.hito.council.round.OpenRound;
 import org.springframework.stereotype.Component;
 
-/** Opens a round and hands its voting seats to the multi-instance task, without storing them as a variable. */
+/**
+ * The BPMN service task that opens a council vote. It passes the ids of the voting seats in a transient variable to the
+ * multi-instance user task, which creates one voting task per seat.
+ */
 @Component
 class OpenRoundDelegate implements JavaDelegate {
 

@@ -9,7 +9,10 @@ import org.hito.council.round.SessionLookup;
 import org.springframework.stereotype.Component;
 import org.springframework.ui.Model;
 
-/** Fills the model of {@code council/round}, which shows both an open vote and the decision that it becomes. */
+/**
+ * Fills the Spring MVC model of the template {@code council/round}, which shows a council vote while it is open and its
+ * decision afterwards.
+ */
 @Component
 public class RoundPageModel {
 

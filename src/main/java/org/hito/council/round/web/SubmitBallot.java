@@ -15,7 +15,10 @@ import org.hito.council.round.RollSeat;
 import org.hito.council.round.RoundContext;
 import org.hito.platform.Permission;
 
-/** Casts or changes a ballot directly on its round. The form depends on the round's item and is part of the round's page. */
+/**
+ * The command that casts or changes a council member's ballot from the vote's page or REST endpoint, rather than from
+ * the voting task. The form is a yes-or-no ballot or a choice among options, depending on the matter.
+ */
 @CommandRoute(
         name = "submit-ballot",
         summary = "Cast or change your ballot, with the data of the form vote-on-milestone or choose-among",

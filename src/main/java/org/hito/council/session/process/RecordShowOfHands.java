@@ -51,7 +51,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Records a show of hands on the open point. The form has a row for each seat that is present and has not voted.
+ * The command that records a vote by show of hands on the open agenda item of a council session. Its form has a row for
+ * each member who is present and has not voted on their own device.
  */
 @Order(3)
 @CommandRoute(

@@ -12,7 +12,10 @@ import org.hito.council.session.SessionContext;
 import org.hito.council.session.SessionRoles;
 import org.springframework.stereotype.Component;
 
-/** Lists the actions that the user may take on an agenda item: its {@code may} entries. */
+/**
+ * Lists the actions that the current user may take on an agenda item of a council session. The REST API returns them in
+ * the field {@code may}.
+ */
 @Component
 class AgendaPointActions {
 

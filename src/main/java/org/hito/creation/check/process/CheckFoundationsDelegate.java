@@ -6,7 +6,10 @@ import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.hito.creation.check.CheckFoundations;
 import org.springframework.stereotype.Component;
 
-/** Checks that the designed bodies and posts exist, and passes the result to the gateway. */
+/**
+ * The BPMN service task that checks whether the councils and posts that an initiative designed have been created. It
+ * stores the result in the process variable {@code checksMet}.
+ */
 @Component
 class CheckFoundationsDelegate implements JavaDelegate {
 

@@ -6,7 +6,10 @@ import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.hito.creation.check.CheckMobilisation;
 import org.springframework.stereotype.Component;
 
-/** Runs the mobilisation check and passes the result to the gateway. */
+/**
+ * The BPMN service task that checks an initiative's environment and participants at the end of its first phase,
+ * mobilisation. It stores the result in the process variable {@code checksMet}.
+ */
 @Component
 class CheckMobilisationDelegate implements JavaDelegate {
 

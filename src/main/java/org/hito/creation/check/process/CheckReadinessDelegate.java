@@ -6,7 +6,10 @@ import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.hito.creation.check.CheckReadiness;
 import org.springframework.stereotype.Component;
 
-/** Runs the readiness check and passes the result to the gateway. */
+/**
+ * The BPMN service task that checks whether an initiative is ready to operate. It stores the result in the process
+ * variable {@code checksMet}.
+ */
 @Component
 class CheckReadinessDelegate implements JavaDelegate {
 

@@ -3,7 +3,10 @@ package org.hito.creation.check.process;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The form that justifies continuing despite the gaps that a check found. */
+/**
+ * The form in which an initiative's team explains why a phase should go to the council although the automatic checks
+ * found something missing.
+ */
 record JustifyGapsForm(List<Row> gaps, String grounds) {
 
     record Row(@Nullable String gap, String measure) {}

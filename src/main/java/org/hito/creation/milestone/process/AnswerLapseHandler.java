@@ -14,8 +14,8 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Handles the task of answering a returned, reopened milestone: shows the condition and the remarks, and stores the answer
- * for the next vote.
+ * Handles the director's task after the council has voted again on a milestone, because a condition was not met in
+ * time, and sent it back. Shows the condition and the council's remarks, and stores the answer for the next vote.
  */
 @Component
 class AnswerLapseHandler implements FormHandler<AnswerLapseForm> {

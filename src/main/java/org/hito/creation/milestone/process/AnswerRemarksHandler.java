@@ -16,7 +16,10 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Handles the task of answering the council's remarks: shows those of the last return and reopens the chosen steps. */
+/**
+ * Handles the director's task after the council has sent a milestone back: shows the council's latest remarks, and
+ * records the steps that the director chooses to redo.
+ */
 @Component
 class AnswerRemarksHandler implements FormHandler<AnswerRemarksForm> {
 

@@ -6,7 +6,10 @@ import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.hito.creation.phase.EnterPhase;
 import org.springframework.stereotype.Component;
 
-/** Enters the phase of the current process; {@code round} is the number of the next submission. */
+/**
+ * The BPMN service task that moves an initiative into the phase of the running process. It sets the variable
+ * {@code round} to the number of the phase's next submission to the council.
+ */
 @Component
 class EnterPhaseDelegate implements JavaDelegate {
 

@@ -4,7 +4,7 @@ import java.time.LocalDate;
 import java.util.List;
 import org.hito.initiative.MilestonePlan;
 
-/** The milestones that a new date would move, the changed one first. */
+/** A preview of changing a milestone's planned date: the milestones that would move, starting with the changed one. */
 public record PlanPreview(List<PlannedMove> moves) {
 
     /**

@@ -7,7 +7,7 @@ import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 
-/** Adds the assessed institutions to the register of participants. */
+/** Handles the task that assesses the institutions around a cluster, and adds them to the initiative's participants. */
 @Component
 class AssessInstitutionsHandler implements FormHandler<AssessInstitutionsForm> {
 

@@ -12,8 +12,8 @@ import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 
 /**
- * Handles the task that designs the organisation. It requires nine named advisers from nine different firms of the cluster
- * (Q31).
+ * Handles the task in which the team designs how an initiative is organised. It checks that the nine proposed advisers
+ * are different people from different firms of the cluster, or from firms still to be invited.
  */
 @Component
 class DesignOrganisationHandler implements FormHandler<DesignOrganisationForm> {

@@ -9,7 +9,10 @@ import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 
-/** Adds the joining firms and participants to the register, and records the firms' needs. */
+/**
+ * Handles the task that lists the firms and other organisations that join an initiative. Adds them to its participants,
+ * and records the firms' needs.
+ */
 @Component
 class LinkBeneficiariesHandler implements FormHandler<LinkBeneficiariesForm> {
 

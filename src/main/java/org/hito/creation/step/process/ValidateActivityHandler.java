@@ -6,7 +6,10 @@ import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 
-/** Handles the validation of the economic activity. A "no" returns the process to the step that characterises it. */
+/**
+ * Handles the task that records whether experts and business people confirm the economic activity chosen for a cluster.
+ * If they do not, the BPMN process returns to the step that describes the cluster.
+ */
 @Component
 class ValidateActivityHandler implements FormHandler<ValidateActivityForm> {
 

@@ -12,7 +12,10 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The status of an initiative, for everybody who sees more than its name. */
+/**
+ * The REST endpoint that returns whether an initiative is on track, and why. It is not available to users who may see
+ * only the initiative's name.
+ */
 @RestController
 class StatusApi {
 

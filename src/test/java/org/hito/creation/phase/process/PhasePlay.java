@@ -18,7 +18,10 @@ import org.camunda.bpm.engine.runtime.ProcessInstance;
 import org.camunda.bpm.engine.task.Task;
 import org.hito.workflow.engine.ModelEngine;
 
-/** Drives one run of a phase model: its round, the result of its check, and the steps that the director reopens. */
+/**
+ * A test driver for the BPMN model of one creation phase. It stubs the delegates, so that a test can set the submission
+ * number, the result of the checks and the steps that the director redoes.
+ */
 final class PhasePlay {
 
     private final String process;
