@@ -9,7 +9,7 @@ import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Records in the demo which organisations met their phase I commitments and which did not. */
+/** Demo data: records whether organisations kept the commitments that they made to a new initiative. */
 @Component
 @Profile("demo")
 class DemoCommitments {

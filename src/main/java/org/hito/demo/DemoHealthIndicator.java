@@ -5,7 +5,7 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 
-/** Healthy only when the demonstration is complete. */
+/** A health indicator that reports the application as out of service until all demo data have been created. */
 @Component
 @Profile("demo")
 class DemoHealthIndicator implements HealthIndicator {

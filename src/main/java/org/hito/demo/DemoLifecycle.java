@@ -33,7 +33,10 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Plays the lifecycle of each initiative in the demo story. */
+/**
+ * Demo data: registers each initiative of the demo script, and takes it through its phases by completing tasks and
+ * casting council votes.
+ */
 @Component
 @Profile("demo")
 class DemoLifecycle {

@@ -15,7 +15,10 @@ import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Records in the demo the responses to some firms' needs, their outcomes, and some firms' export readiness. */
+/**
+ * Demo data: records how an initiative responded to some firms' needs, with what outcome, and how far some firms have
+ * come in foreign markets.
+ */
 @Component
 @Profile("demo")
 class DemoNeeds {

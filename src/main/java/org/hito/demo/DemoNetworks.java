@@ -16,7 +16,10 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Creates the demo's network: firms found it, meet and buy together, and one leaves. */
+/**
+ * Demo data: creates a network of cooperating firms, and records its meetings, joint purchases and changes of
+ * membership.
+ */
 @Component
 @Profile("demo")
 class DemoNetworks {

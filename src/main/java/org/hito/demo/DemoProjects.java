@@ -26,7 +26,10 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Creates the demo's projects and advances each to the gate that its story specifies. */
+/**
+ * Demo data: proposes each project of the demo script, and takes it through its stages and the review (gate) that ends
+ * each one, as far as the script says.
+ */
 @Component
 @Profile("demo")
 class DemoProjects {

@@ -19,8 +19,9 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Plays all demo storylines in chronological order, so that no history runs backwards. Commits each month together with the
- * position of each storyline, so that an interrupted startup can resume.
+ * Runs the actions of all demo storylines (independent parts of the demo script) in date order, so that no history runs
+ * backwards. It commits each simulated month together with the position of each storyline, so that an interrupted
+ * startup can resume.
  */
 @Component
 @Profile("demo")

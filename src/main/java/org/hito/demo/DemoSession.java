@@ -42,7 +42,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 
-/** Holds the demo's council session, which decides pending milestones instead of written votes, and has its minutes signed. */
+/**
+ * Demo data: holds a council meeting that votes on approving the completed phases (milestones) of several initiatives,
+ * and has its minutes signed.
+ */
 @Component
 @Profile("demo")
 class DemoSession {

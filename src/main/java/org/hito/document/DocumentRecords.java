@@ -24,7 +24,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Declares uploaded files, and compares their content with the hash in the audit log. */
+/**
+ * Declares the record type (entity metadata) for uploaded files, including the tamper check that compares their content
+ * with the hash in the audit log.
+ */
 @Component
 class DocumentRecords implements RecordDeclaration {
 

@@ -5,12 +5,12 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An evidence file without its content.
+ * The metadata of a file that was uploaded as evidence, without its content.
  *
- * @param name of a withdrawn file, only a text that says so
- * @param size bytes
- * @param sha256 hex
- * @param withdrawnAt null unless the file has been withdrawn; as-of views get today's value
+ * @param name the file name; for a withdrawn file, a text that says that it was withdrawn
+ * @param size in bytes
+ * @param sha256 the content's hash, in hex
+ * @param withdrawnAt null unless the file has been withdrawn; views of a past date also get today's value
  */
 public record DocumentView(
         UUID id,

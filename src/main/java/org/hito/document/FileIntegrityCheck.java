@@ -18,8 +18,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /**
- * Checks whether files still match the hashes that the audit log recorded at upload. The hash in the document table proves
- * nothing.
+ * Checks whether uploaded files still match the hashes that the audit log recorded at upload. It does not trust the
+ * hash in the document table, which could have been changed along with the content.
  */
 @Component
 public class FileIntegrityCheck {

@@ -3,8 +3,9 @@ package org.hito.document;
 import java.time.Instant;
 
 /**
- * Checks whether a file is part of a submitted dossier or a decision, which can no longer change. Their readers can still
- * open such a file after it is withdrawn.
+ * Checks whether an uploaded file belongs to something that can no longer change: a council decision, or a dossier (the
+ * answers that an initiative submitted for approval). Users who may read those can still open the file after it is
+ * withdrawn.
  */
 public interface FrozenFileReferences {
 

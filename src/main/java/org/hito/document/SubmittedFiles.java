@@ -3,7 +3,7 @@ package org.hito.document;
 import java.util.Set;
 import java.util.UUID;
 
-/** Knows which files the team of an initiative has submitted to its council. */
+/** Lists the uploaded files that an initiative's team has submitted to its council for approval. */
 public interface SubmittedFiles {
 
     /** Contains the id of every file in a submitted dossier, and possibly ids of other records. */

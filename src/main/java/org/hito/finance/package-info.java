@@ -1,6 +1,7 @@
 /**
- * The money of initiatives: contributions, receipts and expenses, receivables, and the accounts of funders. Other modules ask this one
- * for every figure. Projects decide how much their gates release.
+ * Manages the money of initiatives: contributions, receipts and expenses, what firms owe for services, and the
+ * statements for funders. Other modules get all amounts from this one. The project module decides how much of a
+ * project's budget is released for spending.
  */
 @ApplicationModule(
         allowedDependencies = {

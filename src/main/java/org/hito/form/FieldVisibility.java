@@ -7,7 +7,10 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Evaluates the hide conditions of one nesting level, field by field in form order. */
+/**
+ * Determines which form fields are hidden by their conditions. One instance handles one nesting level (the form, a
+ * group or a list row), field by field in form order.
+ */
 final class FieldVisibility {
     private final ValidatedAnswers validatedAnswers = new ValidatedAnswers();
     private final ObjectNode data;

@@ -16,9 +16,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A FEEL expression that hides a field when it is true. It may only compare earlier fields of the same level with constants.
- * Loops, custom functions, clocks and paths into other values are rejected, so that its cost is bounded and a client can
- * evaluate it.
+ * A condition in FEEL, Camunda's expression language, that hides a form field when it is true. It may only compare
+ * earlier fields of the same nesting level with constants. Loops, custom functions, clocks and paths into other values
+ * are rejected, so that its cost is bounded and a client can evaluate it.
  */
 public final class HideCondition {
     private static final int LONGEST = 1000;

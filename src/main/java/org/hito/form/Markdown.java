@@ -7,8 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Parses the Markdown subset of text blocks into parts that a template escapes: paragraphs, {@code **bold**}, italics, code,
- * links, lists and headings (shown as bold paragraphs).
+ * Parses the Markdown in a form's text blocks into pieces that a template can render with escaping. It supports
+ * paragraphs, {@code **bold**}, italics, code, links, lists and headings (shown as bold paragraphs).
  */
 public final class Markdown {
     private static final Pattern OUTSIDE =

@@ -1,8 +1,8 @@
 package org.hito.history;
 
 /**
- * Lists that are derived from the audit log and then stored. A database owner could delete rows from them, so they can be
- * rebuilt.
+ * Rebuilds stored lists that are derived from the audit log, such as the entries flagged for auditors. This restores
+ * any rows that someone with database access has deleted.
  */
 public interface AuditDerivedLists {
 

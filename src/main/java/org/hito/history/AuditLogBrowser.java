@@ -20,7 +20,10 @@ import org.hito.platform.PageOf;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Lets auditors browse the whole audit log: all streams and their entries. Everyone else is denied. */
+/**
+ * Lets auditors browse the whole audit log: its streams (one hash chain per initiative, per council and so on) and
+ * their entries. Everyone else is denied.
+ */
 @Component
 public class AuditLogBrowser {
 

@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The audit log's and the table's version of a value, reduced to the parts that differ. */
+/** A value as the audit log recorded it and as the database table now has it, both reduced to the parts that differ. */
 record DifferentParts(@Nullable Object trail, @Nullable Object table) {
 
     static DifferentParts of(@Nullable Object logged, @Nullable Object table) {

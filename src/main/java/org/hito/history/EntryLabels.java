@@ -12,8 +12,8 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
 /**
- * Looks up the labels of an audit entry's fields: {@code entry.data} for all users, {@code entry.technical} for those who
- * verify the log.
+ * Looks up the display labels of an audit entry's fields. The message keys start with {@code entry.data}, or with
+ * {@code entry.technical} for fields that matter only for verifying the log.
  */
 @Component
 class EntryLabels {

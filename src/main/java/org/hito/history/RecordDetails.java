@@ -21,7 +21,10 @@ import org.hito.platform.NotFound;
 import org.hito.workflow.correction.CorrectRecord;
 import org.springframework.stereotype.Component;
 
-/** Reads any record that can be annulled: its values, its annulment and its corrections. */
+/**
+ * Loads the values, corrections and annulment of a record of any type that can be annulled (marked as entered by
+ * mistake), such as a payment.
+ */
 @Component
 public class RecordDetails {
 

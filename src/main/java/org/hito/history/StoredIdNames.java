@@ -8,7 +8,10 @@ import java.util.regex.Pattern;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Resolves stored ids to display names, for everything that a URL can name and also for seats. */
+/**
+ * Resolves ids found in stored values to display names: the ids of council seats, and of any record that can appear in
+ * a URL.
+ */
 @Component
 class StoredIdNames {
 

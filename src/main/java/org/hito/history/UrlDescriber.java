@@ -16,7 +16,10 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 import org.springframework.web.util.UriComponentsBuilder;
 
-/** Describes a logged URL in plain language: the record by its name, or its kind for a list, and the part that was requested. */
+/**
+ * Describes a URL from the audit log in plain language, for auditors: which record or list was requested, which part of
+ * it, and for which date.
+ */
 @Component
 class UrlDescriber {
 

@@ -16,7 +16,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Creates accounts, and grants and revokes roles, according to the installation's rules and without an administrator. */
+/**
+ * Creates user accounts, and grants and revokes their roles, automatically rather than through an administrator. The
+ * roles follow configured rules that are applied at sign-in.
+ */
 @Component
 public class AccountProvisioning {
 

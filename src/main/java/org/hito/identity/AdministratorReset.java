@@ -19,7 +19,10 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Restores an administrator's access at the request of the server's operator. It runs without the application. */
+/**
+ * Restores a locked-out administrator's access: creates a one-time link for setting a password, and removes their
+ * passkeys. The server's operator runs it without starting the application.
+ */
 public final class AdministratorReset {
 
     public static final String EVENT = "identity.administrator-reset";

@@ -9,8 +9,8 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
 /**
- * Resolves the firm to which an administrator links an account. The firm must be registered, and the account may have no
- * roles or seats.
+ * Resolves the firm to which an administrator links a user account. The firm must be registered, and the account may
+ * have neither roles nor a seat on a council.
  */
 @Component
 public class FirmOfPerson {

@@ -16,7 +16,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.context.request.ServletRequestAttributes;
 
-/** Remembers in the browser session that a person has proved their identity again. That holds for one action on one page, for five minutes. */
+/**
+ * Remembers in the HTTP session that the user has just re-authenticated before a sensitive action. This is valid for
+ * one action on one page, for five minutes.
+ */
 @Component
 public class IdentityChecks {
 

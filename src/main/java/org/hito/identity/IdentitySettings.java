@@ -5,6 +5,8 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
+ * The configuration properties for API tokens, sessions, account links and passkeys.
+ *
  * @param tokenLifetime how long an API token is valid if no expiry is chosen
  * @param tokenMaxLifetime the longest lifetime that can be chosen for an API token
  * @param sessionIdle how long an unused session stays valid

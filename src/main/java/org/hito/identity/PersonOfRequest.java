@@ -13,8 +13,8 @@ import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.context.request.ServletRequestAttributes;
 
 /**
- * Caches people for the current request, so that each is read once, and tracks whose names it shows. Does nothing outside a
- * request.
+ * Caches user accounts for the current HTTP request, so that each is read once. It also tracks whose names the page
+ * shows, so that the page can warn if one was tampered with. Does nothing outside a request.
  */
 @Component
 class PersonOfRequest {

@@ -30,7 +30,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Declares people, and compares their names, mail addresses, roles and accounts with the audit log. */
+/**
+ * Declares the record types (entity metadata) for user accounts and sign-ins, including the tamper checks that compare
+ * names, mail addresses, roles and access with the audit log.
+ */
 @Component
 class PersonRecords implements RecordDeclaration, EarlierFacts {
 

@@ -1,6 +1,6 @@
 package org.hito.identity;
 
-/** A person's application-wide roles. Seats in bodies and places in teams grant further permissions. */
+/** A user's application-wide role. Membership of a council or of an initiative's team grants further permissions. */
 public enum Role {
     DIRECTOR,
     PROFESSIONAL,

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-/** Seats of bodies that a person holds today; implemented by the module that owns bodies. */
+/** Looks up a person's seats (memberships) on councils and committees. Implemented by the council module. */
 public interface SeatsOfPerson {
 
     /**

@@ -4,7 +4,10 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Vacant seats and team places that can be assigned with a new account. The module that owns them implements this. */
+/**
+ * Lists and fills the vacant council seats and team positions that can be given to a new user account. Implemented by
+ * the modules that own councils and teams.
+ */
 public interface SeatsToFill {
 
     /**

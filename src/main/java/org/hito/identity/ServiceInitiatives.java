@@ -6,7 +6,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 
-/** The initiatives in which service accounts may read and record. The module that owns initiatives implements it. */
+/**
+ * Reads and sets the initiatives in which a service account (another system that calls the API) may read and record
+ * data. Implemented by the initiative module.
+ */
 public interface ServiceInitiatives {
 
     /** How many search results the form of an account offers. */

@@ -8,7 +8,10 @@ import org.springframework.http.HttpMethod;
 import org.springframework.security.web.servlet.util.matcher.PathPatternRequestMatcher;
 import org.springframework.security.web.util.matcher.RequestMatcher;
 
-/** A part of the REST API to which a token can be limited. A route that no area lists needs a token without areas. */
+/**
+ * A part of the REST API to which an API token can be limited. Endpoints that belong to no area can be called only with
+ * a token that is not limited to areas.
+ */
 public enum TokenArea {
     TABLES("/tables/**"),
     FINANCE(

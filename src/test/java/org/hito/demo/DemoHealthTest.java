@@ -17,7 +17,10 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.JsonNode;
 
-/** The demonstration is mostly healthy, has recent results, and does not repeat its figures. */
+/**
+ * Checks that the demo data look realistic: most initiatives are on track, results are recent, and numbers differ
+ * between initiatives.
+ */
 @DemoTest
 class DemoHealthTest {
 

@@ -15,7 +15,10 @@ import org.springframework.context.annotation.Import;
 import org.springframework.core.annotation.Order;
 import org.springframework.test.context.TestPropertySource;
 
-/** Repeats the checks after a first start on 2 January of next year. {@code -Ddemo.day=04-05} chooses another month and day. */
+/**
+ * Repeats the checks of {@code DemoHealthTest} on demo data that are created on 2 January of next year.
+ * {@code -Ddemo.day=04-05} chooses another month and day.
+ */
 @OwnContext("creates the demonstration on another date")
 @EnabledIf("org.hito.testing.Depth#isThorough")
 @TestPropertySource(properties = "demo.cached=false")

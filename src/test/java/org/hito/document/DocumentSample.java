@@ -5,7 +5,7 @@ import org.hito.annulment.RecordSample;
 import org.hito.creation.phase.CreationScene;
 import org.hito.finance.MoneyScene;
 
-/** A file that was uploaded by mistake. */
+/** Test data for the generic annulment test: a file that was uploaded by mistake. */
 class DocumentSample implements RecordSample {
 
     @Override

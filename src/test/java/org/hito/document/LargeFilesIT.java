@@ -44,7 +44,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.core.env.Environment;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Files of the largest allowed size, in parallel, against a server with a heap of 256 MB. */
+/** Checks that a server with a heap of 256 MB handles parallel uploads and downloads of the largest allowed files. */
 @HitoTest
 class LargeFilesIT {
 

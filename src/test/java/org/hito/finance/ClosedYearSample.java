@@ -3,7 +3,7 @@ package org.hito.finance;
 import java.util.Map;
 import org.hito.annulment.RecordSample;
 
-/** A year that was closed too early. */
+/** Test data for the generic annulment test: a financial year that was closed too early. */
 class ClosedYearSample implements RecordSample {
 
     @Override

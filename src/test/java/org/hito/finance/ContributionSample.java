@@ -3,7 +3,7 @@ package org.hito.finance;
 import java.util.Map;
 import org.hito.annulment.RecordSample;
 
-/** A pledge with the wrong purpose and amount. */
+/** Test data for the generic correction and annulment test: a pledge with the wrong purpose and amount. */
 class ContributionSample implements RecordSample {
 
     @Override

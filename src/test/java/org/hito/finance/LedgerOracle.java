@@ -13,7 +13,10 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** A random history of money, and its figures by the rules of the manual. It shares no code with the finance module. */
+/**
+ * A test oracle: generates random pledges, receipts and expenses, and computes their expected totals by the documented
+ * rules. It shares no code with the finance module.
+ */
 final class LedgerOracle {
 
     /**

@@ -36,7 +36,10 @@ import org.springframework.test.web.servlet.request.MockMvcRequestBuilders;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** An initiative whose money a test enters through the REST API, as its director. */
+/**
+ * A test fixture: creates an initiative, and records its pledges, receipts and expenses through the REST API as its
+ * director.
+ */
 public final class MoneyScene {
 
     public static final String GROUNDS = "Error de digitación.";

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import org.hito.annulment.RecordSample;
 
-/** A receipt with the wrong concept and amount. */
+/** Test data for the generic correction and annulment test: a receipt with the wrong description and amount. */
 class MovementSample implements RecordSample {
 
     @Override

@@ -5,7 +5,7 @@ import java.util.Map;
 import org.hito.annulment.RecordSample;
 import org.hito.creation.phase.CreationScene;
 
-/** A payment with the wrong amount. */
+/** Test data for the generic correction and annulment test: a firm's payment with the wrong amount. */
 class PaymentSample implements RecordSample {
 
     @Override

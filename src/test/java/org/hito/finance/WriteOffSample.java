@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import org.hito.annulment.RecordSample;
 
-/** A write-off of money that is still expected. */
+/** Test data for the generic annulment test: a mistaken write-off of pledged money that is still expected. */
 class WriteOffSample implements RecordSample {
 
     @Override

@@ -27,7 +27,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
 
-/** Connects accounting files to the common import flow, for the whole team of an initiative. */
+/**
+ * Plugs the import of receipts and expenses from an accounting spreadsheet into the shared upload and column-mapping
+ * steps. Any member of the initiative's team may import.
+ */
 @Component
 public class AccountingImporter implements Importer {
 

@@ -24,9 +24,9 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Previews and confirms an accounting file. Both record the new rows with the ordinary commands, and a preview then rolls
- * them back. So the preview shows exactly the errors and warnings of a confirmation, including those that depend on other
- * rows.
+ * Previews and confirms the import of receipts and expenses from an accounting spreadsheet. Both record the new rows
+ * with the ordinary commands, and a preview then rolls them back. So the preview shows exactly the errors and warnings
+ * of a confirmation, including those that depend on other rows.
  */
 @Component
 public class AccountingImports {

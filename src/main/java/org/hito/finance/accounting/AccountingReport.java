@@ -9,10 +9,11 @@ import org.hito.spreadsheet.mapping.ImportWarning;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How an accounting file compares with the ledger: what a confirmation would do, or what it has done.
+ * The result of comparing an uploaded accounting spreadsheet with an initiative's ledger: what importing it would do,
+ * or what it has done.
  *
  * @param id of the upload
- * @param digest identifies the new rows and their doubts
+ * @param digest a hash of the new rows and their warnings
  * @param added the number of entries that were recorded; 0 in a preview
  * @param rows in the order of the file
  * @param missing the entries that the file lacks, within its dates and of the kinds that it contains

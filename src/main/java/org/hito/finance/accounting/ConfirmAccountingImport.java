@@ -12,7 +12,10 @@ import org.hito.platform.Permission;
 import org.hito.spreadsheet.upload.Upload;
 import org.jspecify.annotations.Nullable;
 
-/** Records the new rows of an accounting file. It reads the file before it opens its own transaction. */
+/**
+ * Confirms the import of an accounting spreadsheet: records the receipts and expenses that the ledger lacks. The file
+ * is read before the transaction begins.
+ */
 @CommandRoute(
         name = "confirm-accounting-import",
         summary = "Record the new rows of an uploaded accounting file",

@@ -23,8 +23,9 @@ import org.hito.finance.ledger.Movement;
 import org.hito.platform.NameNormaliser;
 
 /**
- * Pairs the rows of a file with the entries of the ledger. Each row and each entry is in at most one pair, so two equal payments need
- * two entries. The rules are applied from the strictest to the loosest, and the order of the rows does not matter.
+ * Matches the rows of an imported accounting spreadsheet with the receipts and expenses already in the ledger. Each row
+ * and each entry is matched at most once, so two equal payments need two entries. The rules are applied from the
+ * strictest to the loosest, and the order of the rows does not matter.
  */
 final class Reconciliation {
 

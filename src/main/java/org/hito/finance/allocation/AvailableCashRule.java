@@ -15,11 +15,12 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
- * Divides the shared expenses of one project in proportion to the cash that each contribution has available on the day.
+ * Divides a project's shared expenses (those that no single contribution pays) among the contributions that fund it, in
+ * proportion to the cash that each has available on the day.
  *
- * <p>What no cash covers is unfunded until more arrives, and is charged on that later day. If a contribution needs cash that was
- * already charged for an expense of its own, its latest charges are reversed on that day and divided again. A day's charges depend
- * only on that day and earlier ones, so later entries never change an earlier period.
+ * <p>What no cash covers is unfunded until more arrives, and is charged on that later day. If a contribution later
+ * needs that cash for a direct expense of its own, its latest shares are reversed on that day and divided again. A
+ * day's shares depend only on that day and earlier ones, so later entries never change an earlier period.
  */
 public final class AvailableCashRule {
 

@@ -13,8 +13,8 @@ import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A pledge with the sums of its receipts and direct expenses. {@link PledgeTerms} describes its terms. {@link ContributionBalances} adds its share of a
- * project's expenses.
+ * Cash or goods that an organisation has pledged to an initiative or project, with the sums received and directly
+ * spent. {@link PledgeTerms} describes its terms. {@link ContributionBalances} adds its share of a project's expenses.
  *
  * @param project null if it is for the initiative itself
  * @param amount as it was pledged, including any part that was written off
@@ -96,7 +96,7 @@ public record Contribution(
         return project != null && cash() && currency.equals(Spendings.CURRENCY);
     }
 
-    /** Whether it meets the rule that a project needs a contribution from a firm (Q37). */
+    /** Whether it meets the rule that a project needs a contribution from a firm. */
     public boolean ofFirm() {
         return contributorKind == ActorKind.FIRM
                 && !withdrawn

@@ -27,7 +27,10 @@ import org.hito.finance.ledger.Movement;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Declares the record types of contributions: pledges, receipts and expenses. */
+/**
+ * Declares the record types (entity metadata) for organisations' contributions, with their receipts and expenses, and
+ * for an initiative's planned budget.
+ */
 @Component
 class ContributionRecords implements RecordDeclaration {
 

@@ -3,7 +3,7 @@ package org.hito.finance.contribution;
 import org.hito.organisation.register.ActorKind;
 import org.jspecify.annotations.Nullable;
 
-/** Where the resources of an initiative come from (Q13). */
+/** The kind of funding source of a contribution, such as the national government or membership fees. */
 public enum ContributionSource {
     NATIONAL,
     REGIONAL,

@@ -1,6 +1,8 @@
 package org.hito.finance.contribution;
 
-/** The status of a contribution. It is RECEIVED or SPENT only once the whole pledge is. */
+/**
+ * The status of a contribution. It is RECEIVED or SPENT only when the whole pledged amount has been received or spent.
+ */
 public enum ContributionStatus {
     PROMISED,
     /** Promised in a letter or an agreement. */

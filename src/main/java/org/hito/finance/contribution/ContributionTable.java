@@ -18,7 +18,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** SQL access to contributions. Their status is derived from their movements. */
+/**
+ * SQL access to contributions (cash or goods pledged to an initiative). Their status is derived from their receipts and
+ * expenses.
+ */
 @Component
 class ContributionTable {
 

@@ -84,7 +84,7 @@ public class Contributions {
         return table.ofOrganisation(organisation);
     }
 
-    /** A project needs a contribution of a firm, in cash or in kind (Q37). */
+    /** Whether a firm contributes to the project, in cash or in kind, as every project requires. */
     public boolean hasOneOfAFirm(UUID project) {
         return table.ofProject(project).stream().anyMatch(Contribution::ofFirm);
     }

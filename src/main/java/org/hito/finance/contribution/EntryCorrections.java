@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Corrects and annuls receipts and expenses. A correction annuls the entry and records the right one. Both are possible while a project
- * is frozen or after it has ended.
+ * Corrects and annuls the receipts and expenses in an initiative's ledger. A correction annuls the wrong entry and
+ * records a new one. Both are possible even while a project's money is frozen or after the project has ended.
  */
 @Component
 class EntryCorrections implements Correctable<LedgerEntry> {

@@ -88,7 +88,7 @@ public class FundedProjectLookup {
         return projects.getObject();
     }
 
-    /** Whether the payee is a firm. An initiative never gives money to firms, whatever the purpose (Q21). */
+    /** Whether the payee is a firm. An initiative never gives money to firms, whatever the purpose. */
     boolean isFirm(Contribution of, String payee) {
         return firms.of(of.initiative()).test(payee)
                 || providerFor(of.project())

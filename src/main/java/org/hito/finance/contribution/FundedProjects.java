@@ -68,6 +68,6 @@ public interface FundedProjects {
     /** An SQL condition that the user is in the working group of the project with the id in this column. */
     String inGroupCondition(SearchScope scope, String column);
 
-    /** Whether the payee is one of the project's beneficiary firms (Q21). */
+    /** Whether the payee is one of the project's beneficiary firms. */
     boolean paysBeneficiary(Contribution of, String payee);
 }

@@ -15,7 +15,10 @@ import org.hito.spreadsheet.upload.ImportProgress;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
 
-/** Undoes an import by annulling its receipts and expenses. The director gets one notification in all. */
+/**
+ * Undoes a spreadsheet import by annulling the receipts and expenses that it recorded. The initiative's director gets a
+ * single notification for all of them.
+ */
 @Component
 class ImportedEntryReversal implements ImportReversal {
 

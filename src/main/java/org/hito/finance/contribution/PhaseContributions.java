@@ -20,8 +20,9 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Records the resources entered in the phase forms as contributions. Money that a participant commits in phase I is a pledge
- * until phase III records that participant's contribution, so that nothing counts twice.
+ * Creates contribution records from the funding that is entered in forms while an initiative is being set up. Money
+ * that a participant promises in phase I counts as a pledge only until phase III records that participant's
+ * contribution, so that nothing counts twice.
  */
 @Component
 public class PhaseContributions {

@@ -4,7 +4,10 @@ import org.hito.initiative.InitiativeProjects;
 import org.hito.workflow.deadline.DeadlineSource;
 import org.springframework.stereotype.Component;
 
-/** Pledges that have a due date and have not been received in full. They are listed only for the team and auditors. */
+/**
+ * Supplies, as deadlines, the due dates of pledged contributions that have not been received in full. Only the
+ * initiative's team and auditors see them.
+ */
 @Component
 class PledgeDeadlines implements DeadlineSource {
 

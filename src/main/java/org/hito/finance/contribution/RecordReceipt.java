@@ -11,7 +11,10 @@ import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.TaskForms;
 import org.springframework.core.annotation.Order;
 
-/** Records what was received of a contribution. Cash may exceed the pledge; a contribution in kind may not. */
+/**
+ * Records that cash or goods of a pledged contribution were received. Cash may exceed the pledged amount; a
+ * contribution in kind may not.
+ */
 @Order(1)
 @CommandRoute(
         name = "record-receipt",

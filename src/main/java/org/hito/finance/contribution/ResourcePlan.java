@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 import org.hito.organisation.register.NormalisedNumbers;
 
 /**
- * The budget that the director requested in phase III.
+ * The operating budget that an initiative needs, as its director enters it in phase III of setting it up.
  *
  * @param years the number of years for which resources are requested
  */

@@ -16,7 +16,10 @@ import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Stores the resources that each initiative needs to operate. The latest plan counts; earlier ones remain in the dossier. */
+/**
+ * Stores the operating budget that each initiative needs. Only the latest is stored here; earlier ones remain in the
+ * forms that were submitted to the council.
+ */
 @Component
 public class ResourcePlans {
 

@@ -17,7 +17,7 @@ import org.hito.platform.Permission;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.annotation.Order;
 
-/** Gives up some or all of the outstanding part of a pledge. */
+/** Writes off some or all of what an organisation has pledged but not yet given, so that it is no longer expected. */
 @Order(5)
 @CommandRoute(
         name = "write-off-contribution",

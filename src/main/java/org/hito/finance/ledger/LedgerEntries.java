@@ -24,7 +24,10 @@ import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Component;
 import org.springframework.util.StringUtils;
 
-/** Reads receipts and expenses. Only {@link #readable}, {@link #page} and {@link #totals} apply the read rule; other callers check it themselves. */
+/**
+ * Reads the receipts and expenses of initiatives. {@link #readable}, {@link #page} and {@link #totals} check that the
+ * current user may read them; callers of the other finders check this themselves.
+ */
 @Component
 public class LedgerEntries {
 

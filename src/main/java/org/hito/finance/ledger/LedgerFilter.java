@@ -4,7 +4,7 @@ import io.swagger.v3.oas.annotations.Parameter;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Narrows the ledger. A null component sets no limit. */
+/** The criteria that filter a list of receipts and expenses. A null component does not filter. */
 public record LedgerFilter(
         @Parameter(description = "Only entries dated in this calendar year") @Nullable Integer year,
         Movement.@Nullable Kind kind,

@@ -1,4 +1,4 @@
-/** Closed years, and the check that every change of money passes. */
+/** Closes and reopens an initiative's financial years, and checks every financial change against the closed ones. */
 @NamedInterface("period")
 @NullMarked
 package org.hito.finance.period;

@@ -8,7 +8,7 @@ import org.hito.organisation.register.NormalisedNumbers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A correction, write-off or payment promise on a charge.
+ * A change to what a firm owes for a service: a correction, a write-off or a promised payment date.
  *
  * @param amountBefore the amount before the change
  * @param payByBefore the due date before the change

@@ -1,6 +1,6 @@
 package org.hito.finance.receivable;
 
-/** The current status of a charge. */
+/** The payment status of the amount that a firm was charged for a service. */
 public enum ChargeStatus {
     OVERDUE,
     DUE,

@@ -14,8 +14,8 @@ import org.hito.organisation.register.NormalisedNumbers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The amounts that a funder was last given for one period: those of the issued statement, and the corrections that later
- * statements reported. The ledger is compared with them.
+ * The amounts in a financial statement that was issued to a funder. Together with the corrections that later statements
+ * reported, they are what the funder knows, and are compared with the current ledger.
  *
  * @param reported the differences of earlier statements that this one listed
  */

@@ -16,7 +16,7 @@ import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Compares a funder's issued statements with the ledger. */
+/** Finds the amounts that have changed in the ledger since a financial statement was issued to a funder. */
 @Component
 public class StatementDifferences {
 

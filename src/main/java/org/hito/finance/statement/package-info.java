@@ -1,4 +1,7 @@
-/** The accounts in a funder's statement, issued statements and their differences. The statement module adds results and lays them out. */
+/**
+ * Computes the amounts in funders' financial statements, stores the issued statements, and finds later changes to their
+ * amounts. The statement module adds the results achieved and lays out the document.
+ */
 @NamedInterface("statement")
 @NullMarked
 package org.hito.finance.statement;

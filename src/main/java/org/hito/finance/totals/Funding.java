@@ -11,10 +11,11 @@ import org.hito.finance.contribution.ResourcePlan;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The funding of an initiative: its need, coverage and contributions.
+ * An initiative's funding: the operating budget that it needs, its contributions, and how much of that budget they
+ * cover.
  *
- * @param plan null until phase III has recorded the need
- * @param coverage null if no need is known
+ * @param plan the budget needed; null until it is entered in phase III
+ * @param coverage null if there is no plan
  * @param sources the totals by currency and source, for sources that contribute
  * @param operatingSources the same without project funds
  * @param contributions those that were not withdrawn, including those to projects

@@ -8,7 +8,10 @@ import org.hito.initiative.TeamAccess;
 import org.hito.platform.CommunityCalendar;
 import org.springframework.stereotype.Component;
 
-/** The funding of an initiative. Everybody who sees it gets the totals, and its team and auditors the single contributions. */
+/**
+ * Loads an initiative's funding for the current user. Everyone who may see the initiative gets the totals; only its
+ * team and auditors also get the individual contributions.
+ */
 @Component
 public class FundingOfInitiative {
 

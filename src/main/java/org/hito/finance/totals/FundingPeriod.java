@@ -18,12 +18,14 @@ import org.hito.organisation.register.NormalisedNumbers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The totals of an initiative in one calendar year, or in all years. The years add up to the whole, except for the need.
+ * An initiative's pledged, received and spent totals in one calendar year, or in all years. The yearly totals add up to
+ * the overall ones, except for the budget needed.
  *
  * @param year null for all years
- * @param totals one per currency, starting with that of the need. The projects' {@code spent} includes their shared expenses
+ * @param totals one per currency, starting with that of the budget. The projects' {@code spent} includes their shared
+ *     expenses
  * @param years those that have a pledge or an entry
- * @param planned whether the year's need is the budget of its approved plan, and not the annual budget of phase III
+ * @param planned whether the year's budget comes from its approved annual plan, and not from the estimate in phase III
  */
 public record FundingPeriod(
         @Nullable Integer year,

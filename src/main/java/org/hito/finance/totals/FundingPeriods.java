@@ -24,7 +24,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Sums the money of initiatives by calendar year, with a fixed number of queries. The caller checks who may see them. */
+/**
+ * Sums the pledges, receipts and expenses of initiatives by calendar year, with a fixed number of queries. The caller
+ * checks who may see them.
+ */
 @Component
 public class FundingPeriods {
 

@@ -13,7 +13,8 @@ import org.hito.organisation.register.NormalisedNumbers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The totals that every page, report and API response shows for an initiative.
+ * An initiative's financial totals and its overdue or rescheduled pledges, as shown on all pages, in reports and in the
+ * REST API.
  *
  * @param totals one entry per currency, starting with the currency of the resource plan
  * @param overdue pledges past their due date, oldest first, including pledges to projects

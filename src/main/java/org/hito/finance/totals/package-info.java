@@ -1,4 +1,4 @@
-/** The totals of an initiative, which every page, report and table shows. */
+/** Computes an initiative's financial totals for all pages, reports and exported tables. */
 @NamedInterface("totals")
 @NullMarked
 package org.hito.finance.totals;

@@ -8,7 +8,10 @@ import org.hito.organisation.register.ChainLink;
 import org.hito.organisation.register.ParticipantRegister;
 import org.springframework.stereotype.Component;
 
-/** Builds the diagram of an initiative's anchor firms, placing each firm by its chain link in the register. */
+/**
+ * Builds the diagram of an initiative's anchor firms (large firms that help smaller ones grow), placing each firm by
+ * its position in the value chain.
+ */
 @Component
 public class AnchorMapBuilder {
 

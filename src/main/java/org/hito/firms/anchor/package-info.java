@@ -1,4 +1,7 @@
-/** Anchor firms: which firms each one helps to grow, how and by how much (Q34). */
+/**
+ * Records anchor firms, which are large firms that help smaller ones grow: which firms each one helps, how and by how
+ * much.
+ */
 @NamedInterface("anchor")
 @NullMarked
 package org.hito.firms.anchor;

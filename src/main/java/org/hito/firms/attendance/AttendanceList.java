@@ -7,7 +7,8 @@ import org.hito.spreadsheet.mapping.ProblemGroup;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an uploaded attendance list would record.
+ * The preview of importing a firm event's attendance list: what would be recorded for each firm, and which rows have
+ * problems.
  *
  * @param id of the upload
  * @param firms each once, in the order of the file

@@ -37,7 +37,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
 
-/** Matches the rows of an attendance list with the register and the guest list. Several people may come from one firm. */
+/**
+ * Matches the rows of a firm event's uploaded attendance list with the known organisations and the event's guests.
+ * Several rows for the same firm count once.
+ */
 @Component
 public class AttendanceMatcher {
 

@@ -25,7 +25,10 @@ import org.hito.platform.StateConflict;
 import org.hito.spreadsheet.upload.Upload;
 import org.hito.spreadsheet.upload.UploadStore;
 
-/** Marks the firms of an uploaded list as present. Unknown firms are added as at check-in, and no mail is sent. */
+/**
+ * Confirms the import of a firm event's attendance list: marks its firms as present. Unknown firms are registered and
+ * added to the initiative, and no mail is sent.
+ */
 @CommandRoute(
         name = "confirm-attendance-import",
         summary = "Record the attendance of the firms in an uploaded list; 409 if it changes nothing",

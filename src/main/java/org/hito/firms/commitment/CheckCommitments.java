@@ -29,8 +29,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Records or corrects whether an organisation fulfilled one commitment. The process task uses the same form for all
- * commitments that are due on one day.
+ * Records or corrects whether an organisation kept one commitment (a promise of time, knowledge or money to an
+ * initiative). It also stores the director's task that asks about several expired commitments in the same form.
  */
 @CommandRoute(
         name = "check-commitments",

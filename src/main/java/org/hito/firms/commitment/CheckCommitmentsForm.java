@@ -4,7 +4,10 @@ import java.math.BigDecimal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The results of commitments, in the order in which the task lists them. */
+/**
+ * The form data on whether organisations kept their commitments to an initiative: one row per commitment, in the order
+ * in which the form lists them.
+ */
 public record CheckCommitmentsForm(List<Row> commitments) {
 
     public record Row(

@@ -20,8 +20,8 @@ import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Gives the director a task to record the results of commitments whose end date has passed. One task covers all that are due
- * on the same day.
+ * Gives an initiative's director a task to record whether organisations kept their commitments (promises of time,
+ * knowledge or money), once the end date has passed. One task covers all that are found to be due together.
  */
 @Component
 public class CommitmentChecks {

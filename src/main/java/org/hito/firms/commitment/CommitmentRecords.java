@@ -27,7 +27,10 @@ import org.hito.platform.Cursor;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Declares the commitments of participants and their results. */
+/**
+ * Declares the record type (entity metadata) for what organisations promise to an initiative, and for whether they kept
+ * those commitments.
+ */
 @Component
 class CommitmentRecords implements RecordDeclaration {
 

@@ -1,6 +1,6 @@
 package org.hito.firms.commitment;
 
-/** The current status of a commitment. */
+/** The status of an organisation's commitment to an initiative: running, awaiting a result, or how far it was kept. */
 public enum CommitmentStatus {
     /** Its end date has not passed, or it has none. */
     RUNNING,

@@ -13,7 +13,10 @@ import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** SQL access to the results of commitments, and to the checks that request them. */
+/**
+ * SQL access to the records of whether organisations kept their commitments, and to the requests (checks) that ask the
+ * director to enter them.
+ */
 @Component
 class CommitmentTable {
 

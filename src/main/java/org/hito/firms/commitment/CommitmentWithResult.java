@@ -9,7 +9,7 @@ import org.hito.organisation.register.Commitment;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A commitment with its status and result.
+ * An organisation's promise of time, knowledge or money to an initiative, with its status and whether it was kept.
  *
  * @param by the organisation that made it
  * @param result the latest result, or null

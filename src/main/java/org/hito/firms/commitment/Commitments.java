@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Reads commitments and their results, for users who may see the initiative's register. A commitment of money shows who is
- * in debt, so it is only for the team and auditors.
+ * Reads what organisations have promised to an initiative and whether they kept it, for users who may see its
+ * participants. A commitment of money shows who is in debt, so only the team and auditors may read it.
  */
 @Component
 public class Commitments implements SubjectLoader<CommitmentWithResult> {

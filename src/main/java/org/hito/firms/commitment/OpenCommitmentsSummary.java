@@ -11,7 +11,10 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
-/** Lists the commitments whose outcome is unknown, on the overview and when an initiative closes. */
+/**
+ * Reports organisations' commitments that have no recorded result: as a count of the expired ones on the initiative's
+ * overview page, and as open items when the initiative is closed.
+ */
 @Component
 @Order(2)
 class OpenCommitmentsSummary implements OverviewFollowUps, OpenItemsAtClosure {

@@ -1,6 +1,6 @@
 /**
- * The results of the commitments of phase I (Q35): kept or not, with hours and money. Owns the model
- * {@code commitment-check}.
+ * Tracks whether organisations kept the commitments that they made to a new initiative, and the hours and money that
+ * they gave. Owns the BPMN process {@code commitment-check}.
  */
 @NamedInterface("commitment")
 @NullMarked

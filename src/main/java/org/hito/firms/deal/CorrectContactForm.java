@@ -2,7 +2,10 @@ package org.hito.firms.deal;
 
 import org.jspecify.annotations.Nullable;
 
-/** The corrected values of an agreed contact. For a removal, everything except the action and the reason is null. */
+/**
+ * The form data for correcting the record that two parties at a firm event agreed to follow up. For a removal,
+ * everything except the action and the reason is null.
+ */
 record CorrectContactForm(
         CorrectFirmEventResult.Action action,
         @Nullable String firm,

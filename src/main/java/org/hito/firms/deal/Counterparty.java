@@ -5,9 +5,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The other party of an agreed contact or a deal.
+ * The buyer in a firm's sale, or the party with which a firm agreed at an event to follow up.
  *
- * @param id null if it is not in the register
+ * @param id null if it is not a registered organisation
  */
 @Schema(name = "Party")
 public record Counterparty(@Nullable UUID id, String name) {}

@@ -1,6 +1,9 @@
 package org.hito.firms.deal;
 
-/** How seller and buyer found each other. A deal without an event is called direct. */
+/**
+ * How the seller and the buyer in a firm's sale found each other. A sale that did not result from a firm event is
+ * called a direct deal.
+ */
 public enum DealChannel {
     EVENT,
     DIRECTORY,

@@ -16,7 +16,10 @@ import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.springframework.stereotype.Component;
 
-/** Provides the firms for which results can be recorded at a firm event, and resolves the other party's name. */
+/**
+ * Resolves the two parties of a sale or an agreed follow-up: offers a firm event's guests as options, and looks up the
+ * other party by name.
+ */
 @Component
 class DealParties {
 

@@ -22,7 +22,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;
 
-/** Declares deals, and the contacts that firms agreed at a firm event. */
+/**
+ * Declares the record types (entity metadata) for firms' sales (deals), and for the follow-ups that firms agreed at a
+ * firm event.
+ */
 @Component
 class DealRecords implements RecordDeclaration {
 

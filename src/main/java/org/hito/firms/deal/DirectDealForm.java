@@ -11,8 +11,8 @@ import org.hito.form.FieldError;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answers of the forms that record and correct a direct deal. Only a correction has an action and a reason; a removal
- * has nothing else.
+ * The form data for recording or correcting a firm's sale that did not result from a firm event. Only a correction has
+ * an action and a reason; a removal has nothing else.
  */
 record DirectDealForm(
         CorrectFirmEventResult.@Nullable Action action,

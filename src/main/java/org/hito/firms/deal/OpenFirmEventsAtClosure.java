@@ -14,7 +14,10 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
-/** Lists the open events that must be settled when an initiative closes. */
+/**
+ * Lists an initiative's firm events that are still open, so that the user who closes the initiative can decide what
+ * happens to each.
+ */
 @Component
 @Order(2)
 class OpenFirmEventsAtClosure implements OpenItemsAtClosure {

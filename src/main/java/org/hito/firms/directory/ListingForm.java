@@ -4,7 +4,10 @@ import java.time.LocalDate;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The answers of the three listing forms. Only the team names the firm and says how and when it agreed; a firm ticks {@code agreed}. */
+/**
+ * The form data for a firm's entry in the business directory. A team member who adds the entry names the firm and says
+ * how and when it consented; a firm that publishes its own ticks {@code agreed}.
+ */
 record ListingForm(
         @Nullable UUID firm,
         String offers,

@@ -8,7 +8,10 @@ import org.hito.platform.CurrentUser;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 
-/** Any team member withdraws a listing, also while the initiative is on hold: a firm may take back its agreement at any time. */
+/**
+ * Lets any team member withdraw a firm's entry from the business directory. This works even while the initiative is on
+ * hold, because a firm may take back its consent at any time.
+ */
 @CommandRoute(
         name = "withdraw-listing",
         summary = "Withdraw a firm's listing from the directory",

@@ -13,7 +13,10 @@ import org.hito.workflow.task.FormEntries;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 
-/** Finds the pairs of firms that an initiative's cluster map links, by matching firm names with the map's components. */
+/**
+ * Finds the pairs of firms that are connected in an initiative's cluster map (its diagram of who supplies whom), by
+ * looking for the firms' names in the map's labels.
+ */
 @Component
 class ClusterMapLinks {
 

@@ -24,7 +24,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;
 
-/** Declares firm events with their guests and meetings. */
+/**
+ * Declares the record type (entity metadata) for events held for firms, such as fairs, with their guests and planned
+ * meetings.
+ */
 @Component
 class FirmEventRecords implements RecordDeclaration {
 

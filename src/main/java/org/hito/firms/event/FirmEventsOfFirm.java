@@ -9,7 +9,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Puts events on a firm's timeline, for the team and auditors. */
+/** Adds the events that a firm was invited to or attended to the timeline on its page, for the team and auditors. */
 @Component
 class FirmEventsOfFirm implements OrganisationProfileSource {
 

@@ -1,6 +1,6 @@
 /**
- * Firm events, at which firms meet others to do business: invitations, planned meetings and attendance. Owns the model
- * {@code encounter}.
+ * Manages firm events, at which firms meet others to do business: invitations, planned meetings and attendance. Owns
+ * the BPMN process {@code encounter}.
  */
 @NamedInterface("event")
 @NullMarked

@@ -1,6 +1,6 @@
 /**
- * Export readiness (Q25): each firm's stage in each foreign market, since when, and which of the initiative's activities
- * helped.
+ * Tracks the export readiness of firms: which stage each has reached in each foreign market, when, and which of the
+ * initiative's activities helped.
  */
 @NamedInterface("market")
 @NullMarked

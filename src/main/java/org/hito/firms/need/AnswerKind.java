@@ -1,6 +1,6 @@
 package org.hito.firms.need;
 
-/** The means by which an initiative answers a need. */
+/** How an initiative responds to a firm's need: with a service, a project or a firm event, or by declining it. */
 public enum AnswerKind {
     SERVICE,
     PROJECT,

@@ -9,8 +9,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /**
- * Remembers the firms' needs that came from a phase's form and were later annulled or corrected, so that saving the form
- * again does not restore them.
+ * Remembers which firms' needs were copied from a form of the initiative's setup and later annulled or corrected, so
+ * that saving that form again does not restore them.
  */
 @Component
 class DismissedNeeds {

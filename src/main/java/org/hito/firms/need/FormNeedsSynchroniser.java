@@ -16,8 +16,8 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Creates need records from the firms' needs entered in a phase's form, and keeps them in step with that form, so that
- * nobody enters them twice.
+ * Creates a record for each firm's need that is entered in a form while an initiative is being set up. It keeps the
+ * records in sync with that form, so that nobody enters a need twice.
  */
 @Component
 public class FormNeedsSynchroniser {

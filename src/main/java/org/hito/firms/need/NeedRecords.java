@@ -27,7 +27,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Declares the needs of firms, the answers to them and their outcomes. */
+/** Declares the record type (entity metadata) for firms' needs, with the initiative's responses and their outcomes. */
 @Component
 class NeedRecords implements RecordDeclaration {
 

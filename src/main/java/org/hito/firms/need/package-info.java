@@ -1,4 +1,4 @@
-/** The needs and bottlenecks of firms (Q35), and the initiative's answers to them. */
+/** Records the needs and bottlenecks of firms, and how the initiative responds to them. */
 @NamedInterface("need")
 @NullMarked
 package org.hito.firms.need;

@@ -17,7 +17,10 @@ import org.hito.register.RowCorrections;
 import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;
 
-/** Declares networks of firms with their members, rules and events. */
+/**
+ * Declares the record type (entity metadata) for networks of cooperating firms, with their members, rules, meetings and
+ * joint activities.
+ */
 @Component
 class FirmNetworkRecords implements RecordDeclaration {
 

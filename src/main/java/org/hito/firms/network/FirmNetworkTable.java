@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Stores networks. Each is read with its members, rules and events. */
+/** SQL access to networks of cooperating firms. Each is read with its members, rules, meetings and joint activities. */
 @Component
 class FirmNetworkTable {
 

@@ -21,7 +21,7 @@ import org.hito.workflow.task.FormPrefill;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A firm of the initiative joins a network, or returns to it. */
+/** Records that one of an initiative's firms joins, or rejoins, a network of cooperating firms. */
 @CommandRoute(
         name = "join-network",
         summary = "Add a firm to a network",

@@ -18,7 +18,7 @@ import org.hito.workflow.task.FormPrefill;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A firm leaves a network. Its earlier activity stays on record. */
+/** Records that a firm has left a network of cooperating firms. Its earlier activity stays on record. */
 @CommandRoute(
         name = "leave-network",
         summary = "Record that a firm has left a network",

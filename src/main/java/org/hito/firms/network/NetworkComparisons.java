@@ -18,7 +18,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Compares networks, their members, rules and events with the audit log. */
+/**
+ * Detects tampering by comparing the stored networks of firms, with their members, rules and activities, with the audit
+ * log.
+ */
 @Component
 class NetworkComparisons {
 

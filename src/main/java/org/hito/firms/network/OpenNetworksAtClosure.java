@@ -9,7 +9,10 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
-/** Lists the active networks that must be settled when an initiative closes. */
+/**
+ * Lists an initiative's active networks of firms, so that the user who closes the initiative can decide what happens to
+ * each.
+ */
 @Component
 @Order(2)
 class OpenNetworksAtClosure implements OpenItemsAtClosure {

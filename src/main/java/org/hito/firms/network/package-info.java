@@ -1,4 +1,4 @@
-/** Networks: firms that pursue one purpose together, by rules of their own (Q36). */
+/** Manages networks: groups of firms that cooperate for one purpose under their own rules. */
 @NamedInterface("network")
 @NullMarked
 package org.hito.firms.network;

@@ -15,8 +15,8 @@ import org.hito.workflow.task.FormSubmission;
 import org.springframework.http.HttpStatus;
 
 /**
- * Lets a signed-in person of a firm answer a question to the firm. This is no form command, because each kind of
- * question has its own form.
+ * Lets a firm's signed-in user answer a question that an initiative sent to the firm, such as an invitation. It is not
+ * a {@code FormCommand}, because each kind of question has its own form.
  */
 @OpenToFirms
 @CommandRoute(

@@ -4,7 +4,10 @@ import java.util.Map;
 import org.hito.workflow.engine.Processes;
 import org.springframework.stereotype.Component;
 
-/** Starts and ends the tasks to call a firm. The question's id is the business key of {@code firm-call}. */
+/**
+ * Starts and ends the BPMN process {@code firm-call}, which gives the team a task to phone a firm with a question. The
+ * question's id is the business key.
+ */
 @Component
 public class FirmCalls {
 

@@ -7,7 +7,10 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.springframework.stereotype.Component;
 
-/** Declares the questions that an initiative puts to firms. */
+/**
+ * Declares the record type (entity metadata) for the questions that an initiative sends to firms by mail or asks by
+ * phone.
+ */
 @Component
 class FirmQuestionRecords implements RecordDeclaration {
 

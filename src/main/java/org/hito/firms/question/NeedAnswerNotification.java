@@ -13,7 +13,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Mails a firm the answer to its need, with a link to state further needs. Never creates a task to call. */
+/**
+ * Mails a firm the initiative's response to its need, with a link to state further needs. Unlike other questions to
+ * firms, it never falls back to a phone call.
+ */
 @Component
 class NeedAnswerNotification implements FirmQuestionType {
 

@@ -11,7 +11,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** The question that asks a firm for the outcome of the answer to its need. */
+/** Defines the follow-up question that asks a firm what it gained from the initiative's response to its need. */
 @Component
 class OutcomeQuestion implements FirmQuestionType {
 

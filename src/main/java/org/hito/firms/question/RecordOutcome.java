@@ -20,7 +20,10 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.ui.Model;
 
-/** Records what the answer to a need brought the firm, if the team learns it before the firm is asked. */
+/**
+ * Records what a firm gained from the initiative's response to its need, and how satisfied it is. The team uses it when
+ * it learns this without waiting for the firm's reply to the follow-up question.
+ */
 @CommandRoute(
         name = RecordOutcome.FORM,
         summary = "Record the outcome of an answered need",

@@ -6,7 +6,7 @@ import org.hito.firms.need.RecordNeedForm.Reached;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A firm's answers to the two questions on the outcome of an answered need.
+ * The form data on what a firm gained from the initiative's response to its need, and how satisfied it is.
  *
  * @param reached whether the firm answered, if it was called
  * @param gained income or savings, in Colombian pesos

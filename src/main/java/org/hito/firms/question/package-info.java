@@ -1,6 +1,7 @@
 /**
- * Questions to firms about their needs and, once per answer, about the outcome. They go by mail if a contact has consented,
- * and otherwise by a call. Owns the model {@code firm-call}.
+ * Sends questions to firms, such as what they need and what they gained from the initiative's response. A question goes
+ * by mail if a contact has consented; otherwise the team gets a task to phone the firm. Owns the BPMN process
+ * {@code firm-call}.
  */
 @NamedInterface("question")
 @NullMarked

@@ -14,7 +14,10 @@ import org.springframework.http.HttpStatus;
 import org.springframework.ui.Model;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The director or a professional refers a need to a third party. A need can have several referrals. */
+/**
+ * Records that the initiative's director or a professional of its team referred a firm's need to a bank or another
+ * institution. A need can have several referrals.
+ */
 @CommandRoute(
         name = "refer-need",
         summary = "Refer a need to a bank or another institution",

@@ -1,4 +1,4 @@
-/** Reminds firms of what they owe for services (Q37), and records the payment dates that they promise. */
+/** Reminds firms of what they owe for services, and records the payment dates that they promise. */
 @NullMarked
 package org.hito.firms.reminder;
 

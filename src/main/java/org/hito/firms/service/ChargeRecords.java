@@ -43,7 +43,10 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Declares the services of an initiative, their deliveries to firms, and what firms were charged and paid. */
+/**
+ * Declares the record types (entity metadata) for an initiative's services, their deliveries to firms with charges and
+ * payments, and requests to repeat a free service.
+ */
 @Component
 class ChargeRecords implements RecordDeclaration {
 

@@ -1,6 +1,6 @@
 package org.hito.firms.service;
 
-/** Whether a firm pays for a service (Q37). */
+/** Whether a service that an initiative offers to firms is free or paid. */
 public enum Charging {
     FREE,
     CHARGED

@@ -16,8 +16,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /**
- * Offers firms for a delivery: a short list of options, however large the directory is. Any other firm is found by id or tax
- * id.
+ * Supplies the choice of firms in the form that records a delivered service. The list stays short however many firms
+ * exist; any other firm is found by id or tax id.
  */
 @Component
 class DeliveryFirmOptions {

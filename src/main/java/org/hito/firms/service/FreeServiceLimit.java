@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Enforces that a firm gets a free service in one category, such as training, only once within a time window, across all
- * initiatives (Q38). The window's length is Hito's default until the community sets its own.
+ * Enforces that a firm gets a free service in one category, such as training, only once within a time window, across
+ * all initiatives. The window's length is a setting.
  */
 @Component
 public class FreeServiceLimit {

@@ -33,8 +33,9 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Asks the council to let a firm receive a second free service in the same category, and stores the decision. The request
- * counts as a strategic matter (Q28). An approval is valid for one delivery of that service to that firm.
+ * Asks the initiative's council to vote on letting a firm receive a second free service in the same category, and
+ * stores the decision. The vote counts as a strategic decision. An approval is valid for one delivery of that service
+ * to that firm.
  */
 @CommandRoute(
         name = "request-override",

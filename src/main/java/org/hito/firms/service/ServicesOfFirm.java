@@ -9,7 +9,10 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
-/** Shows a firm's own account the services that it received. Other users see them in a paged list on the firm's page. */
+/**
+ * Shows a firm's signed-in user the services that the firm has received. Other users see them in a paged list on the
+ * firm's page instead.
+ */
 @Component
 @Order(1)
 class ServicesOfFirm implements OrganisationProfileSource {

@@ -1,6 +1,7 @@
 /**
- * Services that initiatives offer to firms, and their delivery. A free service of the same line is not given to a firm twice
- * within a window (Q38) unless the council allows it. A charged one leaves an amount due, which the finance module collects.
+ * Manages the services that initiatives offer to firms, and their delivery. A firm gets a free service in the same
+ * category only once within a time window, unless the council allows more. A paid service leaves an amount due, which
+ * the finance module collects.
  */
 @NamedInterface("service")
 @NullMarked

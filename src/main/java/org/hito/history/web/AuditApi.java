@@ -20,7 +20,10 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The REST endpoints for auditors: the system stream (sign-ins, denied requests and reads) and all other audit streams. */
+/**
+ * The REST endpoints with which auditors read the audit log, one stream (hash chain) at a time. The default is the
+ * system stream, which has sign-ins, denied requests and reads.
+ */
 @RestController
 @ApiTag(ApiSubject.AUDIT)
 @RequestMapping("/api/audit")

@@ -28,7 +28,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Lets templates show the summary and link of an audit entry, given its stream and number, as {@code @toldEntries}. */
+/** Gives templates the summary of an audit entry and the link to its page. They call it as {@code @auditEntryLinks}. */
 @Component
 public class AuditEntryLinks {
 

@@ -22,7 +22,10 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** The audit log pages for auditors: all streams, sign-ins, denied requests and reads. */
+/**
+ * The audit log pages for auditors: the list of all streams (the log's hash chains), and the entries about the system,
+ * such as sign-ins, or about one council.
+ */
 @Controller
 @RequestMapping("/audit")
 public class AuditPages {

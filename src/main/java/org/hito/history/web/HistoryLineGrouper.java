@@ -12,8 +12,8 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
 /**
- * Combines the entries of a task that opened for all members of a body into one history line, which links to each entry. The
- * REST API and the exports list the entries separately.
+ * Combines the audit entries of a task that was created for every member of a council or committee into one line on a
+ * history page, which links to each entry. The REST API and the exports list the entries separately.
  */
 @Component
 public class HistoryLineGrouper {

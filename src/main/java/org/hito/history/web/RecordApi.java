@@ -14,7 +14,10 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Reads a record of any type that can be annulled. The events about corrections and annulments link here. */
+/**
+ * The REST endpoint that reads a record of any type that can be annulled (marked as entered by mistake). The published
+ * events about corrections and annulments link to it.
+ */
 @RestController
 @ApiTag(ApiSubject.CORRECTIONS)
 class RecordApi {

@@ -13,7 +13,10 @@ import org.hito.platform.past.AsOfReader;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Lets templates mark audit entries that were altered after they were written, as {@code @changedEntries}. */
+/**
+ * Lets templates mark audit entries that were altered after they were written. They call it as
+ * {@code @tamperedEntries}.
+ */
 @Component
 public class TamperedEntries {
 

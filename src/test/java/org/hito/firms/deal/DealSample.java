@@ -5,7 +5,7 @@ import java.util.Map;
 import org.hito.annulment.RecordSample;
 import org.hito.finance.MoneyScene;
 
-/** A sale with the wrong seller, buyer and amount. */
+/** Test data for the generic correction and annulment test: a sale with the wrong seller, buyer and amount. */
 class DealSample implements RecordSample {
 
     @Override

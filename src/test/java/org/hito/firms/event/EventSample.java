@@ -5,7 +5,10 @@ import java.util.Map;
 import org.hito.annulment.RecordSample;
 import org.hito.finance.MoneyScene;
 
-/** An event with a wrong name and kind, whose guests have not been called yet. */
+/**
+ * Test data for the generic correction and annulment test: a firm event with the wrong name and kind, whose guests have
+ * not been phoned yet.
+ */
 public class EventSample implements RecordSample {
 
     @Override

@@ -5,7 +5,7 @@ import java.util.Map;
 import org.hito.annulment.RecordSample;
 import org.hito.finance.MoneyScene;
 
-/** A visit with a wrong subject. */
+/** Test data for the generic correction and annulment test: a visit to a firm with the wrong subject. */
 class InteractionSample implements RecordSample {
 
     @Override

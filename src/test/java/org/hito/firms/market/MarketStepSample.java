@@ -7,7 +7,10 @@ import java.util.function.Function;
 import org.hito.annulment.RecordSample;
 import org.hito.finance.MoneyScene;
 
-/** An export step with the wrong country. Its audit entry has no id, and the firm has another step. */
+/**
+ * Test data for the generic correction and annulment test: a firm's export progress, recorded for the wrong country.
+ * Its audit entry has no record id, and the firm has a second such record.
+ */
 class MarketStepSample implements RecordSample {
 
     @Override

@@ -6,7 +6,10 @@ import java.util.function.Supplier;
 import org.hito.annulment.RecordSample;
 import org.hito.finance.MoneyScene;
 
-/** A need that was recorded for the wrong firm, and answered. */
+/**
+ * Test data for the generic correction and annulment test: a need that was recorded for the wrong firm and has already
+ * been answered.
+ */
 class NeedSample implements RecordSample {
 
     @Override

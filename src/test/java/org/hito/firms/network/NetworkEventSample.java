@@ -5,7 +5,10 @@ import java.util.Map;
 import org.hito.annulment.RecordSample;
 import org.hito.finance.MoneyScene;
 
-/** A joint purchase with a wrong text, date and amount. */
+/**
+ * Test data for the generic correction and annulment test: a joint purchase by a network of firms, with the wrong text,
+ * date and amount.
+ */
 class NetworkEventSample implements RecordSample {
 
     @Override

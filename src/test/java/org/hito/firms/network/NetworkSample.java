@@ -5,7 +5,7 @@ import java.util.Map;
 import org.hito.annulment.RecordSample;
 import org.hito.finance.MoneyScene;
 
-/** A network with a wrong name. */
+/** Test data for the generic correction and annulment test: a network of firms with the wrong name. */
 class NetworkSample implements RecordSample {
 
     @Override

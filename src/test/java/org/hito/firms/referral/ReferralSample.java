@@ -5,7 +5,10 @@ import java.util.Map;
 import org.hito.annulment.RecordSample;
 import org.hito.finance.MoneyScene;
 
-/** A referral to the wrong bank, which made its need count as answered. */
+/**
+ * Test data for the generic correction and annulment test: a firm's need that was referred to the wrong bank, and
+ * therefore counts as answered.
+ */
 class ReferralSample implements RecordSample {
 
     @Override

@@ -6,7 +6,10 @@ import java.util.Map;
 import org.hito.annulment.RecordSample;
 import org.hito.finance.MoneyScene;
 
-/** A charged service that was recorded for the wrong firm and date. */
+/**
+ * Test data for the generic correction and annulment test: the delivery of a paid service, recorded for the wrong firm
+ * and date.
+ */
 class DeliverySample implements RecordSample {
 
     @Override

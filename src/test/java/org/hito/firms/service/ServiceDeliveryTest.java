@@ -33,7 +33,10 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 
-/** A free service of the same line is not given to a firm twice (Q38), in whichever initiative, unless the council allows it. */
+/**
+ * Checks that a firm does not get a free service in the same category twice, even from different initiatives, unless
+ * the council allows it.
+ */
 @HitoTest
 @ExtendWith(SendsTwice.class)
 class ServiceDeliveryTest {

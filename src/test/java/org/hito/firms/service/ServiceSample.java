@@ -5,7 +5,10 @@ import java.util.Map;
 import org.hito.annulment.RecordSample;
 import org.hito.finance.MoneyScene;
 
-/** A charged service that should have been free, with the wrong name and line. */
+/**
+ * Test data for the generic correction and annulment test: a paid service that should have been free, with the wrong
+ * name and category.
+ */
 class ServiceSample implements RecordSample {
 
     @Override

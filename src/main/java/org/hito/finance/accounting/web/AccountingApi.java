@@ -24,7 +24,10 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.multipart.MultipartFile;
 
-/** Uploads and previews an accounting file, for the team of an initiative. A command confirms it. */
+/**
+ * The REST endpoints with which an initiative's team uploads an accounting spreadsheet and previews its import.
+ * {@code ConfirmAccountingImport} then records the rows.
+ */
 @RestController
 @RequestMapping("/api/initiatives/{id}/movements/imports")
 class AccountingApi {

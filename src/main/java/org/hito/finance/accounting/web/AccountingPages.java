@@ -31,7 +31,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.multipart.MultipartFile;
 
-/** The upload and the preview of an accounting file. */
+/** The pages for uploading a spreadsheet of receipts and expenses, and for previewing its import. */
 @Controller
 @RequestMapping("/initiatives/{id}/movements/imports")
 class AccountingPages {

@@ -19,7 +19,7 @@ import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 
-/** Empty accounting files with the headings in the user's language. */
+/** Serves empty CSV and Excel templates for importing receipts and expenses, with headings in the user's language. */
 @Controller
 class AccountingTemplates {
 

@@ -18,7 +18,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Reads contributions. */
+/** The REST endpoints for reading contributions: the cash or goods that organisations pledge to initiatives. */
 @RestController
 @RequestMapping("/api")
 class ContributionApi {

@@ -21,7 +21,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
 
-/** A contribution: what was promised, what came in and what it was spent on. */
+/** The page of one contribution to an initiative: what was pledged, what was received and what it was spent on. */
 @Controller
 @RequestMapping("/contributions/{id}")
 class ContributionPages {

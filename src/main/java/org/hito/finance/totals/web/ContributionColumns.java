@@ -10,7 +10,7 @@ import org.hito.platform.list.Column;
 import org.hito.platform.list.Lists;
 import org.hito.platform.list.RecordList;
 
-/** Declares the list of an initiative's contributions. */
+/** Defines the columns, filters and order of the table of contributions on an initiative's funding page. */
 final class ContributionColumns {
 
     private ContributionColumns() {}

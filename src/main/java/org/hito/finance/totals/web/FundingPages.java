@@ -21,7 +21,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** The totals of an initiative's funds, and the contributions behind them. */
+/** The funding page of an initiative: its financial totals and the contributions that make them up. */
 @Controller
 @RequestMapping("/initiatives/{id}/funding")
 class FundingPages {

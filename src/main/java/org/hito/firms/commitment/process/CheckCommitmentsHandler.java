@@ -9,7 +9,10 @@ import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 
-/** Prefills the task's form with the expired commitments, and stores the result of each. */
+/**
+ * Handles the task in which the director records whether organisations kept their expired commitments: prefills its
+ * form and stores each result.
+ */
 @Component
 class CheckCommitmentsHandler implements FormHandler<CheckCommitmentsForm> {
 

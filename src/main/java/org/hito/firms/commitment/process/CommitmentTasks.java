@@ -9,7 +9,10 @@ import org.hito.workflow.task.TaskScope;
 import org.hito.workflow.task.TaskScopes;
 import org.springframework.stereotype.Component;
 
-/** Assigns the tasks about commitments to the initiative's director. */
+/**
+ * Assigns to an initiative's director the task of recording whether organisations kept their commitments, and sets its
+ * due date.
+ */
 @Component
 class CommitmentTasks implements TaskScopes {
 

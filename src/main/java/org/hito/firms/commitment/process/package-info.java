@@ -1,4 +1,7 @@
-/** The form handler and the scope of the tasks of {@code commitment-check}. They translate and hold no rule. */
+/**
+ * Connects the BPMN process {@code commitment-check}, which asks the director whether organisations kept their
+ * commitments, to the application. Contains no business rules.
+ */
 @NullMarked
 package org.hito.firms.commitment.process;
 

@@ -6,7 +6,10 @@ import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.hito.firms.deal.SalesFollowUp;
 import org.springframework.stereotype.Component;
 
-/** Sends the sales follow-up question to each firm, and sets whether another round follows. */
+/**
+ * Asks the firms of a past firm event what they have sold as a result, and sets the process variable that decides
+ * whether they are asked again later.
+ */
 @Component
 class AskSalesDelegate implements JavaDelegate {
 

@@ -1,4 +1,7 @@
-/** Connects the models {@code encounter} and {@code firm-call} to the sales follow-up. Contains no business rules. */
+/**
+ * Connects the BPMN processes {@code encounter} and {@code firm-call} to the code that asks firms what they sold after
+ * a firm event. Contains no business rules.
+ */
 @NullMarked
 package org.hito.firms.deal.process;
 

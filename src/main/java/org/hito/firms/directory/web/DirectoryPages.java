@@ -22,7 +22,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** Shows the directory to the team and to participating firms. */
+/** Shows an initiative's business directory (what its firms offer and seek) to the team and to participating firms. */
 @Controller
 class DirectoryPages {
 

@@ -13,7 +13,10 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** Autosaves the listing form of a firm's account, which cannot use the general route for drafts. */
+/**
+ * Autosaves the form in which a signed-in firm edits its entry in the business directory. Firm users cannot reach the
+ * general endpoint for drafts.
+ */
 @Controller
 @OpenToFirms
 @NotACommand(NotACommand.Reason.FORM_SUPPORT)

@@ -1,4 +1,4 @@
-/** The pages and the API of the directory. */
+/** The pages and REST endpoints of the business directory, which lists what participating firms offer and seek. */
 @NullMarked
 package org.hito.firms.directory.web;
 

@@ -1,4 +1,7 @@
-/** Delegates and form handlers of the model {@code encounter}. They contain no business rules. */
+/**
+ * The delegates and form handlers of the BPMN process {@code encounter}, which runs a firm event. They contain no
+ * business rules.
+ */
 @NullMarked
 package org.hito.firms.event.process;
 

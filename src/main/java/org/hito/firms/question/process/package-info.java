@@ -1,4 +1,7 @@
-/** The form handlers and the task scope of {@code firm-call}. They contain no business rules. */
+/**
+ * The form handlers and task assignment of the BPMN process {@code firm-call}, in which the team phones a firm. They
+ * contain no business rules.
+ */
 @NullMarked
 package org.hito.firms.question.process;
 
