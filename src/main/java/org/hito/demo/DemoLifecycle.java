@@ -255,7 +255,7 @@ class DemoLifecycle {
                 .map(it -> new Work(role, it));
     }
 
-    /** Gives studies to the professional if both roles may do them. */
+    /** Gives about half of the task types, chosen by their hash code, to the professional if that role may do them. */
     private String worker(Work work, UUID initiative) {
         boolean study = work.task().kebab().hashCode() % 2 == 0;
         boolean shared = study

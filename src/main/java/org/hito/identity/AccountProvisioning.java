@@ -17,8 +17,8 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Creates user accounts, and grants and revokes their roles, automatically rather than through an administrator. The
- * roles follow configured rules that are applied at sign-in.
+ * Creates the accounts of users who sign in through an external identity provider, and grants and revokes their roles
+ * by configured rules, without an administrator.
  */
 @Component
 public class AccountProvisioning {

@@ -17,7 +17,10 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.JsonNode;
 
-/** Receipts, expenses, payments and pledges are corrected and annulled, within the limits of receipts and gates. */
+/**
+ * Tests correcting and annulling receipts, expenses, payments and pledges. Spending must stay within what was received
+ * and what was released to a project.
+ */
 @HitoTest
 class MoneyCorrectionsTest {
 

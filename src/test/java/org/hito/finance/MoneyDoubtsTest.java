@@ -12,7 +12,10 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ApplicationContext;
 
-/** Pages ask before they store implausible money. The API stores it and warns. */
+/**
+ * Tests the warnings about implausible amounts: a page asks for confirmation first, while the REST API stores the entry
+ * and returns a warning.
+ */
 @HitoTest
 class MoneyDoubtsTest {
 

@@ -15,7 +15,10 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.JsonNode;
 
-/** Pledges are rescheduled and written off, totals go by calendar year, and a closed year is the director's alone. */
+/**
+ * Tests the financial totals by calendar year when pledges are rescheduled or written off, and that only the director
+ * can change a closed year.
+ */
 @HitoTest
 class MoneyYearsTest {
 

@@ -39,8 +39,8 @@ import org.springframework.test.web.servlet.request.MockMvcRequestBuilders;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Enters a seeded history twice, in different orders and once with mistakes that are corrected or annulled. Every page, file and table
- * must then show the figures of {@link LedgerOracle}.
+ * Enters the same random pledges, receipts and expenses twice, in different orders, and once with mistakes that are
+ * corrected or annulled. Every page, file and table must then show the totals that {@link LedgerOracle} computes.
  */
 @HitoTest
 class RandomLedgersTest {

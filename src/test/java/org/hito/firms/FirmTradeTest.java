@@ -31,7 +31,10 @@ import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Referrals, the directory and deals without an event, as the team, firms and outsiders use them. */
+/**
+ * Tests referrals of firms' needs, the business directory and sales outside events, as used by the team, by firms and
+ * by outsiders.
+ */
 @HitoTest
 class FirmTradeTest {
 

@@ -17,7 +17,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The page of a form works without script, escapes what was typed, and ties hints and errors to their fields. */
+/**
+ * Checks that a rendered form works without JavaScript, escapes user input, and links hints and errors to their fields.
+ */
 class FieldsTemplateTest {
     private static final String INITIAL =
             "{'director':'Ana <i>','conditions':[{'condition':'Capacidad'},{'condition':'Voluntad'}]}";

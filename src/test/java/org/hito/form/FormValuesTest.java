@@ -8,7 +8,10 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The dossier shows labels, not codes. */
+/**
+ * Checks that a form's answers are displayed read-only with labels instead of codes, with lists as tables and without
+ * empty values.
+ */
 class FormValuesTest {
     private final FormSchema schema = TestForms.showcase();
     private final ObjectNode data = TestForms.json("{'name':'Energía <b>','firms':12000,'budget':1234567.5,"

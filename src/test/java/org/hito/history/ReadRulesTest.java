@@ -26,7 +26,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
 
-/** Every audit event has a read rule, and the rules hide what their records hide. */
+/**
+ * Checks that every type of audit event has a rule for who may read it, and that the rules hide confidential data such
+ * as ballots.
+ */
 @HitoTest
 class ReadRulesTest {
 

@@ -14,7 +14,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Annuls a write-off, so that its amount is expected again. */
+/** Annuls the write-off of a pledged contribution, so that the amount is expected again. */
 @Component
 class WriteOffAnnulment implements Annullable<WriteOffAnnulment.WriteOff> {
 

@@ -6,7 +6,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A payment that no longer counts.
+ * A firm's payment for a service that was annulled as a mistake and no longer counts.
  *
  * @param replacedBy the payment that corrects it, or null
  */

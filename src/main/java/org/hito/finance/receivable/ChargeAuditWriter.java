@@ -7,7 +7,7 @@ import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.springframework.stereotype.Component;
 
-/** Writes the audit entries about charges and payments. */
+/** Writes the audit entries about what firms owe and pay for services. */
 @Component
 class ChargeAuditWriter {
 

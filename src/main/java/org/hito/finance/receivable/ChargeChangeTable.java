@@ -7,7 +7,7 @@ import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** SQL access to the changes to charges. */
+/** SQL access to the corrections, write-offs and promised payment dates of what firms owe for services. */
 @Component
 class ChargeChangeTable {
 

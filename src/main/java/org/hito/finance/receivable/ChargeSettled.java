@@ -2,5 +2,5 @@ package org.hito.finance.receivable;
 
 import java.util.UUID;
 
-/** Published when a charge is paid in full or written off. */
+/** Published when what a firm owes for a service is paid in full or written off. */
 public record ChargeSettled(UUID charge) {}

@@ -23,8 +23,8 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Corrects the amount or the due date of a charge, but never to less than the firm has paid. This also reverses a
- * write-off.
+ * Corrects the amount or the due date of a firm's charge for a service. The amount cannot be less than the firm has
+ * paid. A correction also reverses a write-off.
  */
 @Order(2)
 @CommandRoute(

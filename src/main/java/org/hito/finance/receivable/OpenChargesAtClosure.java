@@ -14,7 +14,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Lists the charges still open when an initiative closes. Each is either handed over for collection or written off. */
+/**
+ * Lists what firms still owe for services when an initiative closes. Each charge is either handed over for collection
+ * or written off.
+ */
 @Component
 class OpenChargesAtClosure implements OpenItemsAtClosure {
 

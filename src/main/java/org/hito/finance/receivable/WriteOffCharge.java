@@ -16,7 +16,7 @@ import org.springframework.core.annotation.Order;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Writes off the unpaid rest of a charge, with reasons. The firm can still pay it. */
+/** Writes off what a firm still owes for a service, with a reason. The firm can still pay it. */
 @Order(3)
 @CommandRoute(
         name = "write-off-charge",

@@ -4,8 +4,8 @@ import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The money of an initiative in one currency. Operating funds and project funds are kept apart, and only operating funds
- * cover the need.
+ * An initiative's financial totals in one currency. Operating funds and project funds are summed separately, and only
+ * operating funds count towards the budget needed.
  *
  * @param coverage null if there is no resource plan in this currency
  * @param overdue the outstanding part of the operating pledges whose due date has passed

@@ -9,7 +9,7 @@ import org.hito.firms.event.FirmEvent;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Writes the audit entries about agreed contacts and deals. */
+/** Writes the audit entries about firms' sales, and about the follow-ups that firms agreed at an event. */
 @Component
 class DealAuditWriter {
 

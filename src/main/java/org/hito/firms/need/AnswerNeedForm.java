@@ -3,7 +3,7 @@ package org.hito.firms.need;
 import java.time.LocalDate;
 import org.jspecify.annotations.Nullable;
 
-/** The form data for answering a need. */
+/** The form data for responding to a firm's need with a service, project or event, or for declining it. */
 record AnswerNeedForm(
         AnswerKind answer,
         @Nullable String service,

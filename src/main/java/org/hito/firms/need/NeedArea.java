@@ -1,6 +1,9 @@
 package org.hito.firms.need;
 
-/** The business area of a need. The form of phase I uses the same areas. */
+/**
+ * The business area of a firm's need, such as markets or finance. The form that collects needs when an initiative is
+ * set up uses the same areas.
+ */
 public enum NeedArea {
     MARKETS,
     TALENT,

@@ -5,7 +5,7 @@ import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.springframework.stereotype.Component;
 
-/** Writes the audit entries about needs. */
+/** Writes the audit entries about firms' needs and the initiative's responses to them. */
 @Component
 class NeedAuditWriter {
 

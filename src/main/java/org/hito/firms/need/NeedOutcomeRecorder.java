@@ -12,7 +12,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Stores the outcome that a firm reports for the answer to its need. It can be recorded only once. */
+/**
+ * Stores what a firm gained from the initiative's response to its need, and how satisfied it is. This can be recorded
+ * only once per response.
+ */
 @Component
 public class NeedOutcomeRecorder {
 

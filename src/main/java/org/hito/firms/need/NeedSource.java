@@ -1,6 +1,6 @@
 package org.hito.firms.need;
 
-/** How the initiative came to know of a need. */
+/** How the initiative learned of a firm's need, such as in a visit or a call. */
 public enum NeedSource {
     VISIT,
     MEETING,

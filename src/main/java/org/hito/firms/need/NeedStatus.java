@@ -1,6 +1,6 @@
 package org.hito.firms.need;
 
-/** The status of a need. */
+/** Whether a firm's need is open, or has been answered or declined by the initiative. */
 public enum NeedStatus {
     OPEN,
     ANSWERED,

@@ -9,7 +9,7 @@ import org.hito.firms.need.Need;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Writes the audit entries about networks. */
+/** Writes the audit entries about networks of cooperating firms. */
 @Component
 class NetworkAuditWriter {
 

@@ -9,7 +9,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Retracts questions to firms: their tasks to call end, their links stop working, and their unsent mails are discarded. */
+/**
+ * Retracts questions that were sent to firms: ends the team's tasks to phone them, disables the mailed answer links and
+ * discards unsent mails.
+ */
 @Component
 public class QuestionRetraction {
 

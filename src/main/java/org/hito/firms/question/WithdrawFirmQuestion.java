@@ -19,7 +19,10 @@ import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.springframework.http.HttpStatus;
 
-/** Withdraws a question to a firm. Its link stops working, and its task to call ends. */
+/**
+ * Withdraws a question that was sent to a firm. The mailed answer link stops working, or the team's task to phone the
+ * firm ends.
+ */
 @CommandRoute(
         name = "withdraw-firm-question",
         summary = "Withdraw a question to a firm",

@@ -8,7 +8,9 @@ import org.hito.register.Register;
 import org.hito.workflow.task.CommandForm;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Records the outcome of a referral, corrects it or annuls it. */
+/**
+ * Records the outcome of referring a firm's need to a bank or another institution, or corrects or annuls the referral.
+ */
 @CommandRoute(
         name = "update-referral",
         summary = "Record the outcome of a referral, or correct or annul it",

@@ -7,7 +7,7 @@ import org.hito.finance.receivable.ChargedServices;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Lets the finance module change the prices of deliveries. */
+/** Lets the finance module correct or write off the price of a service that was delivered to a firm. */
 @Component
 class DeliveryPrices implements ChargedServices {
 

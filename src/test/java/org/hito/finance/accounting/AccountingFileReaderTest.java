@@ -19,7 +19,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.context.MessageSource;
 import org.springframework.context.support.ResourceBundleMessageSource;
 
-/** Layouts of accounting files, and the sources that their rows name. */
+/**
+ * Tests parsing accounting spreadsheets in various layouts, and finding the contribution or project that each row
+ * refers to.
+ */
 class AccountingFileReaderTest {
 
     private static final MessageSource TEXTS = texts();

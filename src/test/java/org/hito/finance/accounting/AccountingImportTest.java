@@ -28,7 +28,7 @@ import org.springframework.test.web.servlet.request.MockMvcRequestBuilders;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The accounting import, through its API and its pages. */
+/** Tests importing receipts and expenses from an accounting spreadsheet, through the REST API and the pages. */
 @HitoTest
 class AccountingImportTest {
 

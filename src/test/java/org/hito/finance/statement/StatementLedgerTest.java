@@ -16,7 +16,10 @@ import org.hito.finance.ledger.Movement;
 import org.hito.finance.statement.StatementLedger.Pledge;
 import org.junit.jupiter.api.Test;
 
-/** Generated histories in which three funders each contribute to two projects. */
+/**
+ * Checks that funders' financial statements add up to the ledger, on generated data in which three funders each
+ * contribute to two projects.
+ */
 class StatementLedgerTest {
 
     private static final LocalDate START = LocalDate.of(2027, 1, 1);

@@ -17,7 +17,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ApplicationContext;
 import tools.jackson.databind.JsonNode;
 
-/** The export of a registration form becomes an event's attendance. */
+/** Tests importing who attended a firm event from a spreadsheet, such as the export of a registration form. */
 @HitoTest
 class AttendanceImportTest {
 

@@ -26,7 +26,10 @@ import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Checks that the director is asked once about commitments that are past their date. The team can report on them earlier. */
+/**
+ * Checks that the director is asked once whether organisations kept their expired commitments to an initiative. The
+ * team can record the results earlier.
+ */
 @HitoTest
 class CommitmentsTest {
 

@@ -22,7 +22,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ApplicationContext;
 import tools.jackson.databind.JsonNode;
 
-/** Visits and calls, and the page of the firm that shows them. */
+/** Tests recording the team's visits and calls to a firm, and the timeline on the firm's page that shows them. */
 @HitoTest
 class InteractionsTest {
 

@@ -21,7 +21,7 @@ import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Checks that a firm's status in a market is that of its last step there. */
+/** Checks that a firm's status in a foreign market is the last stage that it reached there. */
 @HitoTest
 class MarketsTest {
 

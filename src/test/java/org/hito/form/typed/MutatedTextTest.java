@@ -7,7 +7,9 @@ import org.hito.testing.Mutator;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whatever is typed into a field gives a value, no value or a clear error. */
+/**
+ * Feeds randomly altered text to the input parsers, and checks that none of them fails with an unexpected exception.
+ */
 class MutatedTextTest {
 
     @ParameterizedTest

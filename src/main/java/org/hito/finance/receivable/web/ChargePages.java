@@ -29,7 +29,10 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** The list of charges, which starts with the overdue ones, and the page of one charge. */
+/**
+ * The pages of what firms owe for services: the list of charges, filtered to the overdue ones by default, and a single
+ * charge.
+ */
 @Controller
 @RequestMapping("/charges")
 class ChargePages {

@@ -13,7 +13,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The REST endpoints for commitments and their results. */
+/** The REST endpoints for reading what organisations have promised to an initiative, and whether they kept it. */
 @RestController
 class CommitmentApi {
 

@@ -18,7 +18,7 @@ import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 
-/** Lists the commitments of an initiative. */
+/** The page that lists what organisations have promised to an initiative, and whether they kept it. */
 @Controller
 class CommitmentPages {
 

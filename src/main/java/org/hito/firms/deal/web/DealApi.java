@@ -12,7 +12,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Lists all deals of an initiative. */
+/** The REST endpoint that lists the sales that firms made through an initiative. */
 @RestController
 class DealApi {
 

@@ -18,7 +18,7 @@ import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 
-/** Shows all deals of an initiative, with their totals. */
+/** The page that lists the sales that firms made through an initiative, with their totals. */
 @Controller
 class DealPages {
 
