@@ -12,7 +12,10 @@ import org.hito.audit.record.RecordType;
 import org.hito.platform.AsOfTime;
 import org.springframework.stereotype.Component;
 
-/** Declares API tokens, and compares their owner, scope and expiry with the audit log. */
+/**
+ * Declares the record type (entity metadata) for API tokens. It compares their owner, scope and expiry with the audit
+ * log to detect tampering.
+ */
 @Component
 class TokenRecords implements RecordDeclaration {
 

@@ -28,8 +28,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Reads moved due dates and their reasons from the audit log. No table holds a copy, so erasure, past dates and the tamper check
- * cover them as they cover the log. The caller checks who may read the records.
+ * Reads the changes of due dates (of milestones, plan actions and pledges) and their reasons from the audit log. No
+ * table holds a copy, so they need no erasure, history or tamper check of their own. The caller checks who may read the
+ * records.
  */
 @Component
 public class DateMoves {

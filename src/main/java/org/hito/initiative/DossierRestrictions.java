@@ -3,8 +3,8 @@ package org.hito.initiative;
 import java.util.UUID;
 
 /**
- * Hides an initiative's dossiers from a user who can see the rest of it. Implemented by the module that handles conflicts of
- * interest.
+ * Decides whether an initiative's dossiers (the phase documents submitted to its council) are hidden from a council
+ * member who can see the rest of it. Implemented by the module that handles conflicts of interest.
  */
 public interface DossierRestrictions {
 

@@ -5,7 +5,10 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import org.hito.platform.NameNormaliser;
 
-/** Determines which institutions are firms in an initiative's cluster. Implemented by the module that stores its participants. */
+/**
+ * Looks up the firms that belong to an initiative's cluster, and recognises them by name. Implemented by the module
+ * that stores the initiative's participants.
+ */
 public interface FirmsOfCluster {
 
     /** The firms' names in the directory, in alphabetical order. */

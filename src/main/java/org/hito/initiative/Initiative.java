@@ -15,9 +15,9 @@ import org.springframework.data.relational.core.mapping.MappedCollection;
 import org.springframework.data.relational.core.mapping.Table;
 
 /**
- * A cluster initiative: an organised effort of a region's firms, government and academia (Q1, Q2). The aggregate enforces
- * its life cycle: a phase begins only after the previous milestone is approved, and phase IV only after the official launch
- * (Q12).
+ * A cluster initiative: an organised effort of a region's firms, government and academia to develop a cluster. It is
+ * created in four phases, each ending in a milestone that a council approves. The aggregate enforces that a phase
+ * begins only after the previous milestone is approved, and phase IV only after the official launch.
  */
 @Table("initiative")
 public class Initiative {
@@ -268,7 +268,7 @@ public class Initiative {
         replace(milestone(submitted).withStatus(held ? MilestoneStatus.HELD : MilestoneStatus.SUBMITTED));
     }
 
-    /** The official launch before press and community, between M3 and phase IV (Q12). */
+    /** The official launch before press and community, between the third milestone and phase IV. */
     public void launched(LocalDate date) {
         requireActive();
         if (!milestone(Phase.STRUCTURING).status().approved() || launchedOn != null) {
@@ -461,7 +461,7 @@ public class Initiative {
         return body;
     }
 
-    /** The nine-member advisory council, which reads its dossiers, or null if it has none (Q31). */
+    /** The nine-member advisory council, which reads its dossiers, or null if it has none. */
     public @Nullable UUID advisoryBody() {
         return advisoryBody;
     }

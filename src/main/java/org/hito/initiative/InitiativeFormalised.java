@@ -2,5 +2,8 @@ package org.hito.initiative;
 
 import java.util.UUID;
 
-/** Published in the transaction in which the council approves milestone III, the initiative's organisation. */
+/**
+ * Published when the council approves an initiative's third creation phase, which designs its organisation. Listeners
+ * run in the same transaction.
+ */
 public record InitiativeFormalised(UUID initiative) {}

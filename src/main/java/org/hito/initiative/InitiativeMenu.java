@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The sections, pages and parts of an initiative that one reader may open. A condition may query the database, so it is
- * evaluated at most once, and only if its link is needed.
+ * The navigation menu of an initiative for one user: the sections, pages and panels that they may open. A link's
+ * visibility condition may query the database, so it is evaluated at most once, and only if the link is needed.
  */
 public final class InitiativeMenu {
 

@@ -3,7 +3,10 @@ package org.hito.initiative;
 import java.util.List;
 import java.util.UUID;
 
-/** What other modules may know about the projects of an initiative. The project module implements it. */
+/**
+ * Gives other modules basic facts about an initiative's projects, such as their names and partners. The project module
+ * implements it.
+ */
 public interface InitiativeProjects {
 
     record ProjectName(UUID id, String name) {}

@@ -16,8 +16,9 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /**
- * Reads initiatives with their milestones in one query; the repository needs an extra one per initiative. An invalid stored
- * status is replaced by the closest one that fits the row, so that the page still opens and shows what was changed.
+ * Reads initiatives with their milestones in one query, whereas the repository needs an extra query per initiative. An
+ * invalid status in the database is replaced by the closest one that fits the row, so that the page still opens and can
+ * report the tampering.
  */
 @Component
 class InitiativeReader {

@@ -1,6 +1,9 @@
 package org.hito.initiative;
 
-/** The sections of an initiative, in display order. Each has the text {@code InitiativeSection.<NAME>}. */
+/**
+ * The top-level sections in the navigation of an initiative's pages, in display order. Each label is the message
+ * {@code InitiativeSection.<NAME>}.
+ */
 public enum InitiativeSection {
     OVERVIEW,
     PLAN,

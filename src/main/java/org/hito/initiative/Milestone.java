@@ -6,12 +6,12 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.data.relational.core.mapping.Table;
 
 /**
- * The milestone that closes a phase.
+ * The end of one of an initiative's four creation phases. The phase's work is submitted to a council for approval.
  *
  * @param round how often it was submitted
  * @param planned the date that the director set; nothing stops when it passes
  * @param decided when the council decided on its last submission, or null
- * @param broughtIn whether it was passed before the import, so that no round in Hito decided it
+ * @param broughtIn whether it was passed before the initiative was imported, so that no vote in Hito decided it
  */
 @Table("initiative_milestone")
 public record Milestone(

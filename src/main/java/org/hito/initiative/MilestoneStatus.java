@@ -1,6 +1,9 @@
 package org.hito.initiative;
 
-/** The status of a milestone. HELD means that its round is adjourned. */
+/**
+ * The status of a milestone: the end of a creation phase, which a council must approve. HELD means that the council has
+ * adjourned its vote.
+ */
 public enum MilestoneStatus {
     PENDING,
     SUBMITTED,

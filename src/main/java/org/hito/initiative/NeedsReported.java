@@ -5,7 +5,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A form of a creation phase was submitted or corrected, and it lists these needs of firms. Published in the same transaction.
+ * Published when a form that lists the needs of firms is submitted or corrected during an initiative's creation.
+ * Listeners run in the same transaction.
  *
  * @param form the id of the form; its earlier needs are replaced
  */

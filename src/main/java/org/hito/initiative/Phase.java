@@ -2,7 +2,7 @@ package org.hito.initiative;
 
 import java.util.Optional;
 
-/** The four creation phases, in order (Q12). */
+/** The four phases in which an initiative is created, in order. Each ends in a milestone that a council approves. */
 public enum Phase {
     MOBILISATION,
     STRATEGY,

@@ -5,8 +5,8 @@ import java.util.Optional;
 import org.hito.platform.WorkingDays;
 
 /**
- * Splits the postponement of a milestone or plan action into working days: the delay so far, the further delay that is
- * forecast, and the days added on top.
+ * Splits the postponement of a milestone or an annual plan's action into three numbers of working days: the delay so
+ * far, the further delay that is forecast, and the extra days that the new date adds.
  *
  * @param existing the delay until today, as every list shows it
  * @param forecast the further delay that the remaining work is expected to cause

@@ -7,7 +7,10 @@ import org.hito.identity.Role;
 import org.hito.initiative.InitiativeAccess.Sight;
 import org.springframework.stereotype.Component;
 
-/** Applies the read rule of a record type to the current user, so that pages, the API, files and the history share one rule. */
+/**
+ * Checks whether the current user may read an initiative's records of a given type, using the rule that the type
+ * declares. Pages, the REST API, files and the audit history thus share one rule.
+ */
 @Component
 public class RecordAccess {
 

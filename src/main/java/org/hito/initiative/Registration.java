@@ -6,10 +6,10 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The data needed to register an initiative (Q8, Q10).
+ * The data needed to register a new cluster initiative.
  *
  * @param planned four dates, one per milestone, in order
- * @param body the deciding body, or null
+ * @param body the council that decides on its milestones, or null
  */
 public record Registration(
         String name,

@@ -15,9 +15,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Decides who may write the records that a team keeps outside tasks. Anyone who sees the initiative can read them. The
- * director and professional write those that involve money, while the initiative is active. The secretary does clerical
- * work, such as recording expenses, receipts and payments.
+ * Decides who may write the records that an initiative's team enters outside workflow tasks. Anyone who sees the
+ * initiative can read them, unless they are confidential. While the initiative is active, its director and professional
+ * (a staff role) may write them; the secretary does only clerical work, such as recording expenses, receipts and
+ * payments.
  */
 @Component
 public class TeamAccess {

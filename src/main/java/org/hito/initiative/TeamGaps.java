@@ -13,7 +13,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Finds teams that lack a member, and memberships that no longer match their accounts. */
+/**
+ * Finds initiatives without an active director or secretary, and team members whose account is disabled or lacks the
+ * required role.
+ */
 @Component
 public class TeamGaps {
 

@@ -19,7 +19,10 @@ import org.hito.audit.record.Searchable;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Declares the team of an initiative, including its acting director. */
+/**
+ * Declares the record type (entity metadata) for an initiative's team. It compares the members and the acting director
+ * with the audit log to detect tampering.
+ */
 @Component
 class TeamRecords implements RecordDeclaration {
 

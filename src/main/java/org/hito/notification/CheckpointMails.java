@@ -15,8 +15,8 @@ import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
 /**
- * Mails the hash of the latest audit checkpoint to external addresses, once a day each. With that mail, a recipient can
- * detect a replaced audit log.
+ * Mails the hash of the latest audit checkpoint (a signed record of the audit log's state) to configured external
+ * addresses, once a day each. With that mail, a recipient can detect a replaced audit log.
  */
 @Component
 class CheckpointMails {

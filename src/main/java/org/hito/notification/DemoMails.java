@@ -28,8 +28,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Creates a few sample mails for the demo: an open round, a decision and two tasks. The demo's history is generated before
- * the outbox accepts events, so it produces none.
+ * Creates a few sample mails in demo mode: about an open council vote, a decision and two tasks. The demo data produce
+ * none themselves, because they are generated before the outbox accepts events.
  */
 @Component
 @Profile(DemoProfile.NAME)

@@ -19,7 +19,10 @@ import org.hito.platform.web.DateFormatter;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
-/** Notifies the director, the previous acting director and the person who directs an initiative from now on. */
+/**
+ * Notifies people when an initiative is handed to an acting director or a successor, or back to its director. It goes
+ * to the permanent director, the person who directed until now and the one who takes over.
+ */
 @Component
 class DirectorChangedNotification implements NotificationKind {
 

@@ -11,7 +11,10 @@ import org.hito.organisation.enrolment.EnrolmentDecided;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
-/** Notifies the person who proposed a firm of the director's decision, if they are still in the team. */
+/**
+ * Notifies the team member who proposed enrolling a firm in an initiative that the director has accepted or declined
+ * it. A person who has left the team is not notified.
+ */
 @Component
 class EnrolmentNotification implements NotificationKind {
 

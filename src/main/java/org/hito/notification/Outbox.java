@@ -18,8 +18,9 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Collects events for notifications and stores them in the causing transaction, as one batch before the commit. It ignores
- * events if no mail transport exists, and before the application is ready, when the demo generates its history.
+ * A transactional outbox for notification mails. It collects the events of a transaction and stores them as one batch
+ * before the commit. It ignores events if no mail transport exists, and during startup, when the demo data are
+ * generated.
  */
 @Component
 public class Outbox {

@@ -11,7 +11,10 @@ import org.hito.council.round.Round;
 import org.hito.initiative.Team;
 import org.springframework.stereotype.Component;
 
-/** Resolves the roles of a process model and the seats of a voting roll to the people who hold them today. */
+/**
+ * Finds the people to notify: the current holders of a role such as director, an initiative's team, or the voters in a
+ * council vote.
+ */
 @Component
 class RecipientResolver {
 
@@ -35,7 +38,7 @@ class RecipientResolver {
         return team.of(initiative).stream().map(Team.Member::person).collect(Collectors.toSet());
     }
 
-    /** The holders and substitutes on the roll. */
+    /** The seat holders and substitutes on the list of voters. */
     static Set<UUID> roll(Round round) {
         return people(round.roll().stream());
     }

@@ -16,7 +16,7 @@ import org.hito.platform.web.DateFormatter;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
-/** Notifies the body's chair and the initiative's director when a decision is due for review. */
+/** Notifies a council's chair and the initiative's director when one of the council's decisions is due for review. */
 @Component
 class ReviewDueNotification implements NotificationKind {
 

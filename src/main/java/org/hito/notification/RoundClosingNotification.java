@@ -15,8 +15,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Reminds members who have not voted that a round closes soon. Sent once per deadline, in the morning, the configured number
- * of working days before it.
+ * Reminds council members who have not voted that a vote closes soon. It is sent once per deadline, in the morning, the
+ * configured number of working days before it.
  */
 @Component
 class RoundClosingNotification implements NotificationKind {

@@ -15,7 +15,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Builds the content that all notifications about voting rounds share. */
+/** Builds the content that all notifications about council votes share, such as the title and the deadline. */
 @Component
 class RoundNotificationContent {
 

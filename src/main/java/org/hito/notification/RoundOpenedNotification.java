@@ -12,7 +12,7 @@ import org.hito.council.round.VoteReassigned;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
-/** Notifies a body's members that a written vote has opened. Votes in a session need no mail. */
+/** Notifies a council's members that a written vote has opened. Votes taken in a meeting need no mail. */
 @Component
 class RoundOpenedNotification implements NotificationKind {
 

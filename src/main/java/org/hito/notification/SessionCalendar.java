@@ -11,7 +11,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** A session as an entry for the calendars of its members. */
+/** Converts a council meeting into an iCalendar entry for its members' calendars. */
 @Component
 public class SessionCalendar {
 

@@ -34,7 +34,7 @@ import org.springframework.context.event.EventListener;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Notifies members that a session was convened, changed or cancelled, with a calendar file attached. */
+/** Notifies a council's members that a meeting was convened, changed or cancelled, with a calendar file attached. */
 @Component
 class SessionConvenedNotification implements NotificationKind {
 

@@ -20,7 +20,10 @@ import org.springframework.context.event.EventListener;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Sends signed minutes to the members, and to each initiative's team the extract that concerns it. */
+/**
+ * Mails the signed minutes of a council meeting to the council's members. The team of each initiative that was
+ * discussed gets the extract that concerns it.
+ */
 @Component
 class SignedMinutesNotification implements NotificationKind {
 

@@ -35,7 +35,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.web.util.HtmlUtils;
 
-/** Checks that an as-of page is marked as such, keeps its date and allows no commands. */
+/** Checks that a page shown as of a past date says so, keeps that date in its links and allows no commands. */
 @HitoTest
 class AsOfPageTest {
 

@@ -14,7 +14,10 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.util.FileSystemUtils;
 
-/** Backups of released data: intact ones pass without a false alarm, and no fault passes with exit code 0. */
+/**
+ * Tests backup and restore with the data of earlier Hito versions. An intact backup raises no false alarm, and a
+ * damaged one never passes with exit code 0.
+ */
 class BackupFaultsIT {
 
     private static final String FIRST_DOCUMENT = "(SELECT id FROM document ORDER BY id LIMIT 1)";

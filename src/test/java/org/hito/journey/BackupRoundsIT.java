@@ -36,8 +36,9 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Backup, restore, backup, restore: first in the nightly format while people write, then self-contained. The thorough build also starts the
- * application on each restored database, so that the second backup runs under load too.
+ * Checks that two rounds of backup and restore lose nothing. The first backup uses the nightly format and runs while
+ * users write; the second is self-contained. The thorough build also starts the application on each restored database,
+ * so that the second backup runs under load too.
  */
 class BackupRoundsIT {
 

@@ -32,8 +32,8 @@ import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.web.util.HtmlUtils;
 
 /**
- * Checks that an as-of date before a record existed says so and links to its first day, and that users without access today
- * learn nothing.
+ * Tests requesting a record as of a date before it existed. The response says so and links to the record's first day,
+ * but reveals nothing to users who may not see the record today.
  */
 @DemoTest
 class BeforeItBeganIT {

@@ -16,7 +16,10 @@ import org.hito.journey.Crawler.Response;
 import org.hito.platform.web.AsOfPaths;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** Finds the marks of {@link MarkedRecords} in the pages, API responses, exports and proofs that outsiders receive. */
+/**
+ * Detects leaks of confidential data. It searches the pages, API responses and exports that users outside a team
+ * receive for the marker strings and amounts that {@link MarkedRecords} stored.
+ */
 final class ConfidentialText {
 
     /** Users who are not in the initiative's team. */

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.springframework.web.util.HtmlUtils;
 
-/** Pages ask before an irreversible action, without script. */
+/** Checks that pages ask for confirmation before an irreversible action, without needing JavaScript. */
 class ConfirmationTest extends ProjectJourney {
 
     private static final Pattern HIDDEN =

@@ -10,7 +10,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Letters, through their routes. */
+/**
+ * Tests an initiative's register of incoming and outgoing letters over HTTP: how they are numbered and who can find
+ * them.
+ */
 @ExtendWith(SendsTwice.class)
 class CorrespondenceTest extends ProjectJourney {
 

@@ -23,7 +23,10 @@ import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.JsonNode;
 
-/** Due dates reach the calendar and the pending work of the right people, once, and leave when they are met. */
+/**
+ * Checks that each due date appears once in the calendar and task list of the right people, and disappears when it is
+ * met.
+ */
 class DeadlinesTest extends ProjectJourney {
 
     @Autowired

@@ -35,8 +35,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Crawls the demonstration once, and checks what was recorded. Every role requests every GET route and follows the links that it is
- * shown. A thorough run does so for several records of each kind.
+ * Crawls the application with the demo data once, then checks the responses for errors, missing texts and leaks. Every
+ * role requests every GET route and follows the links that it is shown. A thorough run does so for several records of
+ * each kind.
  */
 @DemoTest
 @TestInstance(Lifecycle.PER_CLASS)

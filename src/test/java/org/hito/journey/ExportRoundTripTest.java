@@ -22,7 +22,7 @@ import org.springframework.test.web.servlet.MockMvc;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The exports of organisations and people are accepted back, and change nothing. */
+/** Checks that exported lists of organisations and people can be imported again, and that doing so changes nothing. */
 @DemoTest
 class ExportRoundTripTest {
 

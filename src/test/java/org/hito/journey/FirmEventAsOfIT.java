@@ -13,7 +13,10 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.web.servlet.MockMvc;
 
-/** Checks that as-of pages do not link to a firm event's forms, whose URLs look like those of lists. */
+/**
+ * Checks that the page of an event for firms, such as a fair, links to no forms when it is shown as of a past date. The
+ * URLs of those forms are easily mistaken for those of lists.
+ */
 @DemoTest
 class FirmEventAsOfIT {
 

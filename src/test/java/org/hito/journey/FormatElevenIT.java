@@ -27,7 +27,7 @@ import org.springframework.test.util.ReflectionTestUtils;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Upgrades the data that commit 279c79ee wrote; see {@code released/279c79ee/README.md}. */
+/** Tests upgrading from the data that Hito 0.3.0 wrote; see {@code released/279c79ee/README.md}. */
 class FormatElevenIT extends ReleasedData {
 
     static final String COMMIT = "279c79ee";

@@ -20,7 +20,7 @@ import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 import tools.jackson.databind.JsonNode;
 
-/** Upgrades the data that commit a10608f wrote; see {@code released/a10608f/README.md}. */
+/** Tests upgrading from the data that Hito 0.1.0 wrote; see {@code released/a10608f/README.md}. */
 class FormatOneIT extends ReleasedData {
 
     private static final String COMMIT = "a10608f";

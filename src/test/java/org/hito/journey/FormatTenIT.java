@@ -12,7 +12,7 @@ import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 import tools.jackson.databind.JsonNode;
 
-/** Upgrades the data that commit 18e81ffd wrote; see {@code released/18e81ffd/README.md}. */
+/** Tests upgrading from the data that Hito 0.2.0 wrote; see {@code released/18e81ffd/README.md}. */
 class FormatTenIT extends ReleasedData {
 
     static final String COMMIT = "18e81ffd";

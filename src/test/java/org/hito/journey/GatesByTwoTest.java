@@ -25,7 +25,10 @@ import org.springframework.core.env.MapPropertySource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import tools.jackson.databind.JsonNode;
 
-/** Checks that under separation of duties, a person who proposed or formulated a project does not decide at its gates. */
+/**
+ * Tests the separation of duties in projects. If it is switched on, a person who proposed or formulated a project does
+ * not take its gate decisions (whether it goes on to the next stage).
+ */
 class GatesByTwoTest extends ProjectJourney {
 
     private static final String SETTINGS = "gates by two";

@@ -16,7 +16,10 @@ import java.util.function.Supplier;
 import org.hito.platform.MovableClock;
 import tools.jackson.databind.JsonNode;
 
-/** The life of one initiative, driven through the REST API by seeded random choices. */
+/**
+ * Generates test data by driving one initiative through the REST API with seeded random events, such as pledges,
+ * measurements and project work.
+ */
 final class GeneratedLife {
 
     private final Supplier<ApiClient> connect;

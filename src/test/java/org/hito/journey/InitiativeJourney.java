@@ -6,7 +6,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
-/** The base of tests that run in a new initiative of the demonstration, using only the API contract and the form schemas. */
+/**
+ * The base class of end-to-end tests that register a new initiative on top of the demo data. They use only the REST API
+ * and the form schemas.
+ */
 @DemoTest
 abstract class InitiativeJourney {
 

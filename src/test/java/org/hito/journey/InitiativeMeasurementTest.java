@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A measurement is recorded from the initiative, in the unit of the chosen indicator. */
+/**
+ * Tests the form that records a measurement for one of an initiative's indicators. The value is read in the unit of the
+ * chosen indicator.
+ */
 class InitiativeMeasurementTest extends ProjectJourney {
 
     @Test

@@ -31,7 +31,10 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.test.web.servlet.MockMvc;
 import tools.jackson.databind.JsonNode;
 
-/** Levels, money and read rules of the status. The tests move the clock by months, so they have their own database. */
+/**
+ * Tests an initiative's status report: its levels (on track, at risk, off track), its money totals and who may read
+ * what. The tests move the clock by months, so they have their own database.
+ */
 @DemoTest
 class InitiativeStatusIT {
 

@@ -9,7 +9,10 @@ import tools.jackson.core.JsonPointer;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The allowances for a more exact description do not hide real breaks. */
+/**
+ * Checks that the OpenAPI compatibility check finds real breaking changes, although it tolerates descriptions that only
+ * became more exact.
+ */
 class InterfaceBreaksTest {
 
     private static final JsonMapper JSON = JsonMapper.shared();

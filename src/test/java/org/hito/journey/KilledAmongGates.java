@@ -17,8 +17,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A crash scenario with gate decisions and expenses. Each acknowledged request must be applied once, money and gates must
- * agree, and each project must have its next step.
+ * A crash test scenario in which the application is killed while users record project expenses and gate decisions
+ * (whether a project goes on). After the restart, each acknowledged request must be applied once, the money must agree
+ * with the decisions, and each project must have its next task.
  */
 class KilledAmongGates {
 

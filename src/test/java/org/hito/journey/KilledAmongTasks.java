@@ -12,8 +12,8 @@ import org.hito.testing.Depth;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A crash scenario with the tasks of initiatives and projects. Each acknowledged task must be done, with one step open after
- * it.
+ * A crash test scenario in which the application is killed while users complete the tasks of initiatives and projects.
+ * After the restart, each acknowledged task must be complete, with exactly one next task open.
  */
 class KilledAmongTasks {
 

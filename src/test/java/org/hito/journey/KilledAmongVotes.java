@@ -13,8 +13,8 @@ import org.hito.testing.Depth;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A crash scenario with a council voting in a session. Each acknowledged ballot must count exactly once, and the session
- * must continue to its end and to minutes with the next number.
+ * A crash test scenario in which the application is killed while a council votes in a meeting. After the restart, each
+ * acknowledged ballot must count exactly once, and the meeting must reach its end and get minutes with the next number.
  */
 class KilledAmongVotes {
 

@@ -11,7 +11,10 @@ import org.hito.testing.WebhookReceiver;
 import org.hito.testing.WebhookReceiver.Request;
 import tools.jackson.databind.JsonNode;
 
-/** A receiver is down until Hito is killed. After the restart it gets every event, also if Hito is killed again. */
+/**
+ * A crash test scenario in which a webhook's receiver is down until the application is killed. After the restart the
+ * receiver must get every event, even if the application is killed again.
+ */
 class KilledAmongWebhooks {
 
     private static final Duration PATIENCE = Duration.ofMinutes(3);

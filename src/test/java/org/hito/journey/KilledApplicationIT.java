@@ -7,9 +7,9 @@ import org.hito.testing.WebhookReceiver;
 import org.junit.jupiter.api.Test;
 
 /**
- * The application is killed among everything that people do with it, and started again: what was answered is in force, and
- * nothing is there twice. One kill for all of them, for a start takes longer than all the rest.
- * The thorough build kills it a second time, in the middle of an import and while a session is being closed.
+ * Kills the application under load and restarts it, to check that every acknowledged request took effect exactly once.
+ * All scenarios share one kill, because a start takes longer than the rest of the test. The thorough build kills it a
+ * second time, during an import and while a council meeting is being closed.
  */
 class KilledApplicationIT {
 

@@ -11,7 +11,10 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import tools.jackson.databind.JsonNode;
 
-/** Checks that a lapsed condition freezes a project's money and gates, and that settling it releases them. */
+/**
+ * Tests a condition of a project's approval that is not met in time. It freezes the project's money until it is met or
+ * waived, and no stage decision releases more meanwhile.
+ */
 class LapsedConditionTest extends ProjectJourney {
 
     @Autowired

@@ -6,7 +6,10 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 
-/** Works with the models and forms of 279c79ee. The default build runs the same tests on the oldest folder, which differs most. */
+/**
+ * Tests upgrading an installation that keeps its own copies of the process models and forms of Hito 0.3.0. Only the
+ * thorough build runs it; the default build tests the oldest copies, which differ most.
+ */
 @EnabledIf("org.hito.testing.Depth#isThorough")
 class LatestRegionIT extends ReleasedRegion {
 

@@ -14,8 +14,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Submits one project to the advisers and one to the council, who give their opinions and vote. Then it marks what they must not
- * read: expenses, receipts, overdue pledges, progress reports and their files. Amounts come in pairs, so that no total equals one.
+ * Creates confidential project data for leak tests. It submits one project to the advisers and one to the council, then
+ * puts recognisable markers into what they must not read: expenses, receipts, overdue pledges, progress reports and
+ * their files. Amounts come in pairs, so that no total equals a marked amount.
  */
 final class MarkedProjects {
 

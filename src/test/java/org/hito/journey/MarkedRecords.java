@@ -15,7 +15,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Creates one confidential record of each kind as the director, with marks in its texts, file names and amounts. */
+/**
+ * Creates one confidential record of each kind for leak tests, acting as the director. Texts, file names and amounts
+ * contain recognisable markers that a test can search responses for.
+ */
 final class MarkedRecords {
 
     static final String MARK = "zqxmarca";

@@ -8,7 +8,10 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Acts as the demonstration's users, knowing only the API contract and the form schemas. */
+/**
+ * A test helper that acts as the demo users, for example to register initiatives and complete tasks. It uses only the
+ * REST API and the form schemas.
+ */
 record Player(ApiClient client, Clock clock) {
 
     Player(ApiClient client) {

@@ -22,7 +22,10 @@ import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Tests a project's money, whether it is released by gates or comes from contributions. */
+/**
+ * Tests the limits on a project's spending, both of money released by its stage decisions and of money that funders
+ * contribute.
+ */
 @ExtendWith(SendsTwice.class)
 class ProjectMoneyTest extends ProjectJourney {
 

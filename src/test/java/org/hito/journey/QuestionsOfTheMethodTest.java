@@ -34,8 +34,8 @@ import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Checks that the page with the method's questions about an operating initiative shows an adviser the answers that the team
- * recorded, after one closed year.
+ * Tests the page that answers the standard questions of the chamber's cluster method, such as how an initiative is
+ * evaluated. After one closed year, an adviser must see there what the team recorded.
  */
 @HitoTest
 @TestInstance(Lifecycle.PER_CLASS)

@@ -51,8 +51,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Checks that the data of every release must pass: they open whole, and work continues on the models, forms and timers that the
- * release left running. Each test works on records that no other test touches.
+ * The base class of upgrade tests, which start on the data of an earlier Hito version. The data must be intact, and
+ * work must continue on the process models, forms and timers that the version left running. Each test works on records
+ * that no other test touches.
  */
 @DemoTest
 @Import(StandingClock.class)

@@ -20,7 +20,10 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Programs and settings written for a release keep working: see {@code src/test/resources/released/README.md}. */
+/**
+ * Checks that API clients and configuration written for an earlier Hito version keep working; see
+ * {@code src/test/resources/released/README.md}.
+ */
 @ParameterizedClass
 @ValueSource(strings = {"a10608f", "18e81ffd", "279c79ee"})
 class ReleasedInterfaceTest {

@@ -23,7 +23,10 @@ import org.springframework.core.env.Environment;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import tools.jackson.databind.JsonNode;
 
-/** A chamber that copied all models and forms of a release into its regional folder upgrades, and works with those copies. */
+/**
+ * The base class of upgrade tests for an installation that copied all process models and forms of an earlier Hito
+ * version into its {@code hito.models-dir}. Those copies must still work after the upgrade.
+ */
 @DemoTest
 @Import(StandingClock.class)
 @OwnContext("starts with released data and a regional folder")

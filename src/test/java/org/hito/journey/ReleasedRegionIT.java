@@ -5,7 +5,10 @@ import java.sql.SQLException;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 
-/** Works with the models and forms of 18e81ffd, the oldest release that has a regional folder. */
+/**
+ * Tests upgrading an installation that keeps its own copies of the process models and forms of Hito 0.2.0, the oldest
+ * version for which such copies are stored.
+ */
 class ReleasedRegionIT extends ReleasedRegion {
 
     @DynamicPropertySource

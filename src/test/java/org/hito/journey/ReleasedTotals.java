@@ -8,7 +8,10 @@ import java.util.Map;
 import org.springframework.jdbc.core.JdbcTemplate;
 import tools.jackson.databind.JsonNode;
 
-/** Computes the money totals from the stored rows as the releases did, and compares them with what Hito answers now. */
+/**
+ * Checks that an upgrade changes no money total. It computes the totals from the stored rows as earlier Hito versions
+ * did, and compares them with what the REST API returns now.
+ */
 final class ReleasedTotals {
 
     private static final String TOTALS =

@@ -8,7 +8,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** Continues the open work of a released version's demonstration, as its users. */
+/**
+ * A helper for upgrade tests. Acting as the demo users, it completes the tasks that an earlier Hito version left open.
+ */
 record ReleasedWork(ApiClient client, Player player) {
 
     private static final int MOST_TASKS = 300;

@@ -18,7 +18,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** An initiative goes through all four phases and an operating year although its phase forms get no optional answer. */
+/**
+ * Checks that an initiative gets through its four creation phases and an operating year when all optional fields of the
+ * phase forms are left empty.
+ */
 class RequiredAnswersOnlyTest extends InitiativeJourney {
 
     private static final int MOST_TASKS = 200;

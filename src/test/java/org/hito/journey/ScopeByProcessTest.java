@@ -12,8 +12,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Checks that screening raises no scope flag for proposals within the remit, and exactly the right flags for the others
- * (Q30).
+ * Checks that the screening of project proposals flags exactly the activities that are outside an initiative's remit,
+ * and raises no flag for other proposals.
  */
 class ScopeByProcessTest extends InitiativeJourney {
 

@@ -17,7 +17,10 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.JsonNode;
 
-/** Two funders share a project. The proof of one of them is checked with the program that it contains. */
+/**
+ * Tests the audit proof of a funder's statement: a ZIP file that is verified offline by the program inside it. In a
+ * project with two funders, it must prove the funder's own entries and reveal any change.
+ */
 class StatementProofTest extends ProjectJourney {
 
     @TempDir

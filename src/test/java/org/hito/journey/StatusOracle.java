@@ -16,8 +16,8 @@ import org.hito.platform.CommunityCalendar;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Works out the status that the manual promises from the API of each kind of record. It shares no code with the status
- * service and does not read its decision table.
+ * A test oracle that computes an initiative's expected status (on track, at risk, off track) from its records in the
+ * REST API, by the rules in the manual. It shares no code with the status service and does not read its decision table.
  */
 final class StatusOracle {
 

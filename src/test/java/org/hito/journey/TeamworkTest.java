@@ -18,7 +18,7 @@ import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockMvcRequestBuilders;
 import tools.jackson.databind.JsonNode;
 
-/** To-dos, comments and saved views, through their routes. */
+/** Tests a team's to-dos, comments and saved views through the pages and the REST API. */
 @ExtendWith(SendsTwice.class)
 class TeamworkTest extends ProjectJourney {
 

@@ -13,7 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import tools.jackson.databind.JsonNode;
 
-/** Checks that open work without a task is given to a person who can advance it, and is escalated if it is left there. */
+/**
+ * Checks that open work with no workflow task, such as an adjourned council vote, is shown to a person who can advance
+ * it, and is escalated if they do nothing.
+ */
 class UnattendedWorkTest extends ProjectJourney {
 
     @Autowired

@@ -19,8 +19,8 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * Checks that the previous and the new holder are notified by mail. For an initiative both are, even the one who made the
- * change.
+ * Checks that the previous and the new person are notified by mail when an initiative's director changes or an audit
+ * finding is reassigned. A change of director is mailed even to the person who made it.
  */
 @MailTest
 class DirectorChangeNotificationTest {

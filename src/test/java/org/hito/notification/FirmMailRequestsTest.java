@@ -31,7 +31,10 @@ import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Checks that firms are asked by mail if a contact has consented, can answer without signing in, and are phoned otherwise. */
+/**
+ * Tests the questions and payment reminders that an initiative sends to firms. A contact who has consented gets a mail
+ * and can answer without signing in; otherwise the team phones the firm.
+ */
 @MailTest
 class FirmMailRequestsTest {
 

@@ -22,7 +22,7 @@ import org.hito.workflow.engine.Processes;
 import org.springframework.boot.test.context.TestComponent;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** A test fixture: a council whose members have mail addresses, with an open matter. */
+/** A test fixture for notifications: a council whose members have mail addresses, with an open vote. */
 @TestComponent
 public class NotificationScene {
 

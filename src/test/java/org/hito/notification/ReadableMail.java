@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Checks that a mail shows nothing that was meant for a program. {@link RecordingMailSender} applies it to every mail of every test. */
+/**
+ * Checks that a mail contains no raw technical values, such as ids, ISO dates, message keys or placeholders.
+ * {@link RecordingMailSender} applies it to every mail of every test.
+ */
 final class ReadableMail {
 
     private static final Pattern ADDRESS = Pattern.compile("https?://\\S+|\\S+@\\S+");

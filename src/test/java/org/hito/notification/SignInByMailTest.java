@@ -39,7 +39,10 @@ import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 
-/** The one-time sign-in link and the password reset, from the request to the page that was asked for. */
+/**
+ * Tests the mailed links for one-time sign-in and password reset, from requesting the link to arriving at the page that
+ * the user wanted.
+ */
 @MailTest
 class SignInByMailTest {
 

@@ -17,7 +17,10 @@ import org.hito.testing.Api;
 import org.springframework.context.ApplicationContext;
 import tools.jackson.databind.JsonNode;
 
-/** A director whose new initiatives go before a council that the test controls. Close it to restore the community's council. */
+/**
+ * A test fixture for importing initiatives: a director whose imports are voted on by a council that the test controls.
+ * Close it to restore the community's previous council.
+ */
 final class ArrivalScene implements AutoCloseable {
 
     final MoneyScene money;

@@ -14,7 +14,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ApplicationContext;
 
-/** A phase that began elsewhere continues at its real step. */
+/**
+ * Checks that an initiative imported in the middle of a creation phase continues at the right task. An uploaded study
+ * stands in for the steps that were finished outside Hito.
+ */
 @HitoTest
 class HalfFinishedPhaseTest {
 

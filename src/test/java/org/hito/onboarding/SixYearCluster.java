@@ -12,7 +12,10 @@ import java.util.stream.Stream;
 import org.hito.testing.Api;
 import tools.jackson.databind.JsonNode;
 
-/** An invented cluster with six years, 80 firms, ten indicators, five funders and three live projects, and the figures of its books. */
+/**
+ * Test data for the workbook import: a fictitious cluster with six years of history, 80 firms, ten indicators, five
+ * funders and three running projects. It also knows the expected financial totals.
+ */
 public final class SixYearCluster {
 
     public static final List<String> PROJECTS =

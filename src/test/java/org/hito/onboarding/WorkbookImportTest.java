@@ -29,7 +29,9 @@ import org.springframework.test.web.servlet.RequestBuilder;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A running cluster comes in from a workbook, is confirmed by its council, and can be taken out again. */
+/**
+ * Tests importing an operating initiative from a workbook, the council's confirmation of the import, and undoing it.
+ */
 @HitoTest
 class WorkbookImportTest {
 

@@ -11,7 +11,7 @@ import org.hito.command.Versioned;
 import org.hito.platform.Permission;
 import org.jspecify.annotations.Nullable;
 
-/** Changes one setting of the community. The subject is the name of the setting. */
+/** Changes one of the community's (installation-wide) settings, which the request identifies by name. */
 @CommandRoute(
         name = "change-community-setting",
         summary = "Change a setting of the community",

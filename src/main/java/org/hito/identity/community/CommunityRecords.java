@@ -20,7 +20,10 @@ import org.hito.platform.AsOfTime;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Declares the settings of the community, and compares them with the audit log. */
+/**
+ * Declares the record type (entity metadata) for the community's settings. It compares their stored values with the
+ * audit log to detect tampering.
+ */
 @Component
 class CommunityRecords implements RecordDeclaration {
 

@@ -7,7 +7,10 @@ import org.hito.platform.BadInput;
 import org.hito.platform.Permission;
 import org.jspecify.annotations.Nullable;
 
-/** One setting of the community. The module that uses it declares it as a bean. Settings are listed by their {@code @Order}. */
+/**
+ * A setting that administrators choose for the whole community (one installation of Hito). The module that uses it
+ * declares it as a bean. Settings are listed by their {@code @Order}.
+ */
 public interface CommunitySetting {
 
     /**

@@ -3,8 +3,8 @@ package org.hito.identity.community;
 import java.util.function.BooleanSupplier;
 
 /**
- * A setup step that is needed before the first council can meet. The responsible module declares it as a bean. Steps are
- * listed by their {@code @Order}.
+ * An item on the setup checklist of a new installation, which prepares the first council meeting. The responsible
+ * module declares it as a bean. Steps are listed by their {@code @Order}.
  */
 public interface SetupStep {
 

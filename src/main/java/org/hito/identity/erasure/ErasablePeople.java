@@ -6,7 +6,10 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Finds and erases the people that one module stores. Implementations do not check permissions. */
+/**
+ * Finds people and erases their personal data. Each module that stores people implements it. Implementations do not
+ * check permissions.
+ */
 public interface ErasablePeople {
 
     /**

@@ -29,8 +29,9 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Erases a person's data from the tables, their earlier row versions, drafts and mails, and value by value from the audit
- * log. Sealed data and data that the law requires to be retained stay. The caller checks the permission.
+ * Erases a person's data from the tables, their earlier row versions, drafts and mails, and value by value from the
+ * audit log. Frozen or published documents stay, and so do data that the law requires to be retained. The caller checks
+ * the permission.
  */
 @Component
 public class Erasure {

@@ -6,7 +6,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A retention hold, which blocks erasure while a case is open.
+ * A legal hold, which blocks the erasure of personal data while a case is open.
  *
  * @param about a person or contact, or null for everything
  * @param grounds identifies the case

@@ -21,7 +21,10 @@ import org.hito.platform.AsOfTime;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Declares legal holds, which stop the erasure of a person, and the erasures themselves. */
+/**
+ * Declares the record type (entity metadata) for legal holds, which block the erasure of personal data. It also
+ * declares the audit event of an erasure.
+ */
 @Component
 class RetentionHoldRecords implements RecordDeclaration {
 

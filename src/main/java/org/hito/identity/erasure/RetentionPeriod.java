@@ -3,7 +3,10 @@ package org.hito.identity.erasure;
 import org.hito.audit.record.RetentionClass;
 import org.jspecify.annotations.Nullable;
 
-/** Retention periods. The name, reason and end of each are {@code keeping.class.<NAME>} in i18n. */
+/**
+ * How long each category of data is retained. Its name, reason and end are described by the messages
+ * {@code keeping.class.<NAME>}.
+ */
 public enum RetentionPeriod {
     /** For records of {@link RetentionClass#DECISIONS}. */
     DECISIONS(10),

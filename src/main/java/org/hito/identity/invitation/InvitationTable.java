@@ -14,7 +14,10 @@ import org.springframework.context.event.EventListener;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** SQL access to invitations. A person who got a password in another way no longer needs the link. */
+/**
+ * SQL access to the invitations of new users. An invitation also counts as accepted once the person has a password,
+ * however they got it.
+ */
 @Component
 class InvitationTable {
 

@@ -31,8 +31,8 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
 /**
- * Lists and sends invitations. An invitation is an account with roles, an optional seat and a one-time link. The link is sent by
- * mail; without a mail server or an address, the administrator hands it over.
+ * Lists and sends invitations to new users. Inviting creates an account with roles, an optional council seat and a
+ * one-time link. The link is sent by mail; without a mail server or an address, the administrator hands it over.
  */
 @Component
 public class PersonInvitations {

@@ -16,7 +16,10 @@ import org.hito.platform.StateConflict;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.http.HttpStatus;
 
-/** Disables an invitation's link, closes the account and vacates the reserved seat. */
+/**
+ * Withdraws the invitation of a new user: disables its link and the account, and vacates any council seat reserved for
+ * the person.
+ */
 @CommandRoute(
         name = "withdraw-person-invitation",
         summary = "Withdraw an invitation",

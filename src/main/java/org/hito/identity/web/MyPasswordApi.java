@@ -15,7 +15,10 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Sets a password, or declines an account, with the secret from a link. */
+/**
+ * The REST endpoints that set a password, or decline an invitation to a firm account. The caller is identified by the
+ * secret from a one-time link.
+ */
 @RestController
 @OpenToFirms
 @NotACommand(NotACommand.Reason.SECRET_LINK)

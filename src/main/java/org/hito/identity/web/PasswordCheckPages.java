@@ -15,7 +15,10 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** A signed-in person proves their identity again with their password, before adding a passkey or an account. */
+/**
+ * Handles the form in which a signed-in user re-enters their password, before adding a passkey or linking an external
+ * account.
+ */
 @Controller
 @OpenToFirms
 @NotACommand(NotACommand.Reason.SIGN_IN)

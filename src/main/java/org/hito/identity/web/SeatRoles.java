@@ -5,7 +5,10 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import org.hito.identity.SeatsOfPerson.HeldSeat;
 
-/** Derives the displayed roles from a person's seats. A chair is also a member. */
+/**
+ * Derives the roles to display for a person (adviser, council member, chair) from the council seats that they hold. A
+ * chair is also a member.
+ */
 final class SeatRoles {
 
     private SeatRoles() {}

@@ -41,7 +41,10 @@ import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Creates tokens and lists the caller's own. Creating takes a password, so that no token can extend its scope or its life. */
+/**
+ * The REST endpoints that create API tokens and list the caller's own. Creating one requires the password, so that a
+ * token cannot be used to get one with a wider scope or a longer life.
+ */
 @RestController
 @RequestMapping("/api/tokens")
 @ApiTag(ApiSubject.TOKENS)

@@ -9,7 +9,10 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.springframework.stereotype.Component;
 
-/** Declares the withdrawals of files. The reason for one may describe the file, so only the team reads it. */
+/**
+ * Declares the record type (entity metadata) for the withdrawal of a file that was uploaded by mistake. The reason may
+ * describe the file, so only the initiative's team and auditors read it.
+ */
 @Component
 class DocumentWithdrawalRecords implements RecordDeclaration {
 

@@ -20,8 +20,9 @@ import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Moves committed audit entries into the feed. Writers commit in any order, so they cannot number their own events: a poller would
- * skip a low number that commits late. Positions are therefore assigned here, after the commit and under one lock for all instances.
+ * Turns committed audit entries into the event feed that other systems poll. Transactions commit in any order, so they
+ * cannot number their own events: a poller would skip a low number that commits late. Positions are therefore assigned
+ * here, after the commit and under one lock for all instances.
  */
 @Component
 class EventPublisher implements SmartInitializingSingleton {

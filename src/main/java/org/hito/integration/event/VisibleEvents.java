@@ -14,7 +14,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** The events that the current user may read. Administrators read all of them, as their webhooks do. */
+/**
+ * Reads the event feed for a polling client, limited to the events that the current user may see. Administrators read
+ * all events, as their webhooks do.
+ */
 @Component
 public class VisibleEvents {
 

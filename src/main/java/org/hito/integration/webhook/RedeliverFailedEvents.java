@@ -6,7 +6,7 @@ import org.hito.command.CommandRoute;
 import org.hito.command.None;
 import org.hito.platform.Permission;
 
-/** Queues every event whose latest attempt failed for an attempt now. */
+/** Queues all failed deliveries of a webhook for an immediate retry. */
 @CommandRoute(
         name = "redeliver-failed-events",
         summary = "Send all failed deliveries of a webhook again",

@@ -7,7 +7,10 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import org.jspecify.annotations.Nullable;
 
-/** Decides when to try again. The pause grows with the time since the first failure, so a short outage causes a short delay. */
+/**
+ * Decides when to retry a failed webhook delivery. The pause grows with the time since the first failure, so a short
+ * outage causes a short delay.
+ */
 final class RetrySchedule {
 
     private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(2);
@@ -20,8 +23,8 @@ final class RetrySchedule {
     private RetrySchedule() {}
 
     /**
-     * The time that a {@code MailBackoff-After} header names, in seconds or as a date. Null if it is malformed or has passed. The limit keeps a
-     * mistaken value from stopping the webhook for good.
+     * The time that a {@code Retry-After} header names, in seconds or as a date. Null if it is malformed or has passed.
+     * The limit keeps a mistaken value from stopping the webhook for good.
      */
     static @Nullable Instant retryAfter(String header, Instant now) {
         String value = header.strip();

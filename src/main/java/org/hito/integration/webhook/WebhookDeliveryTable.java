@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Stores deliveries. The same rows are the queue and the delivery log. */
+/** SQL access to webhook deliveries. The same rows serve as the queue and as the delivery log. */
 @Component
 class WebhookDeliveryTable {
 

@@ -17,7 +17,10 @@ import org.hito.platform.Permission;
 import org.hito.platform.PlausibilityWarnings;
 import org.hito.platform.StateConflict;
 
-/** Freezes a draft and opens a written vote of the community's promoter council on it. */
+/**
+ * Submits a draft model release (a version of the chamber's processes and forms) for approval. It freezes the draft and
+ * opens a written vote of the community's promoter council.
+ */
 @CommandRoute(
         name = "submit-model-release",
         summary = "Freeze a draft and open a written vote of the promoter council on it",

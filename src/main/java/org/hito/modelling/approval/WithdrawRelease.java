@@ -18,7 +18,10 @@ import org.hito.modelling.release.ReleaseStatus;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 
-/** Ends the written vote on a release without a decision. Ballots that were cast stay on record. */
+/**
+ * Withdraws a model release (a version of the chamber's processes and forms) from the council's written vote, which
+ * ends without a decision. Ballots that were cast stay on record.
+ */
 @CommandRoute(
         name = "withdraw-model-release",
         summary = "Withdraw a release from the council's written vote",

@@ -18,8 +18,9 @@ import org.hito.modelling.comparison.FileChanges.Status;
 import org.hito.workflow.region.TranslationFile;
 
 /**
- * Groups the differences between two releases into the changes that a person made. A new step includes its form and its
- * English texts, a new file is one change, and so is a threshold that several rules share.
+ * Groups the differences between two model releases (versions of the processes and forms) into the edits that a person
+ * made. A new process step with its form and English texts counts as one edit. So does a new file, or a changed
+ * threshold that several rules share.
  */
 final class ChangeSummary {
 

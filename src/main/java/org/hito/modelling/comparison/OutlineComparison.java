@@ -16,7 +16,10 @@ import org.hito.modelling.comparison.FileChanges.Status;
 import org.hito.modelling.comparison.OutlineElement.Property;
 import org.jspecify.annotations.Nullable;
 
-/** Lists the parts that were added, changed, moved or removed between two versions of a file. */
+/**
+ * Lists the elements that were added, changed, moved or removed between two versions of a process, form or decision
+ * table.
+ */
 record OutlineComparison(Outline before, Outline after, ComparisonTexts wording) {
 
     /** The title of a new part already shows these properties. */

@@ -17,8 +17,8 @@ import org.hito.modelling.comparison.FileChanges.Status;
 import org.hito.modelling.comparison.ProcessOutline.Link;
 
 /**
- * Turns the differences between two versions of a process into the steps that were added, removed, moved or changed. The
- * gateways of a step, and the arrows that only make room for it, become part of its entry.
+ * Summarises the differences between two versions of a BPMN process as steps that were added, removed, moved or
+ * changed. A step's gateways, and sequence flows that were only rerouted for it, are reported as part of that step.
  */
 final class ProcessChangeSummary {
 

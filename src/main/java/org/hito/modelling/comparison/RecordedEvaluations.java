@@ -10,7 +10,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Reads past evaluations of decision tables from the audit log, regardless of who may see them. */
+/**
+ * Reads past evaluations of DMN decision tables from the audit log, so that they can be replayed with a changed table.
+ * It does not check who may see them.
+ */
 @Component
 class RecordedEvaluations {
 

@@ -19,7 +19,10 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 import org.springframework.util.ConcurrentLruCache;
 
-/** Compares releases in the reader's language. The caller checks access. */
+/**
+ * Lists the differences between two model releases (versions of the chamber's processes and forms), with warnings about
+ * them, in the user's language. The caller checks access.
+ */
 @Component("releaseComparison")
 public class ReleaseComparison implements ActivationWarnings {
 

@@ -1,4 +1,7 @@
-/** Describes in words what a release changes, and replays past decisions with its decision tables. */
+/**
+ * Describes in plain language what a model release (a version of the chamber's processes and forms) changes, and
+ * replays past decisions with its decision tables.
+ */
 @NullMarked
 package org.hito.modelling.comparison;
 

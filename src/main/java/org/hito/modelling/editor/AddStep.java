@@ -13,7 +13,10 @@ import org.w3c.dom.Element;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Adds a user task with a new form after an existing step. A review can approve or send back. */
+/**
+ * A model editor action that adds a user task with a new form to a BPMN process, after an existing step. The task can
+ * be a review, which approves the work or sends it back.
+ */
 @Component
 @Order(0)
 class AddStep implements GuidedChange {

@@ -11,7 +11,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.w3c.dom.Element;
 
-/** Draws flows with right angles, and labels, where they cover the least. */
+/**
+ * Lays out the sequence flows and labels of a BPMN diagram. Flows are drawn with right angles, and both are placed
+ * where they overlap other elements least.
+ */
 final class DiagramRouter {
 
     private static final int STUB = 12;

@@ -21,7 +21,10 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.stereotype.Component;
 
-/** Reads and writes the English texts of a draft's files. */
+/**
+ * Reads and writes the English translations of the processes and forms in a draft model release. It also supplies the
+ * model editor's own messages and forms.
+ */
 @Component
 class DraftTexts {
 

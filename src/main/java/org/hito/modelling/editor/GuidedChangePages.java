@@ -33,7 +33,10 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Lists the elements of a file, and shows and applies guided changes. These pages need no script. */
+/**
+ * The model editor's pages for changing a process, form or decision table by filling in a form. They list the file's
+ * elements and apply the chosen change, and need no JavaScript.
+ */
 @Controller
 class GuidedChangePages {
 

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import org.hito.platform.SearchPatterns;
 import org.springframework.util.StringUtils;
 
-/** Derives ids and keys from the names that users type. */
+/** Derives ids and keys for process elements and forms from the names that users type in the model editor. */
 final class Identifiers {
 
     private static final Pattern WORD = Pattern.compile("[a-z]{1,20}");

@@ -11,8 +11,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Moves a step after another one of its process. It keeps its id, its condition and, for a review, the option to send the
- * work back.
+ * A model editor action that moves a step of a BPMN process to follow another step. The step keeps its id, its
+ * condition and, if it is a review, the option to send the work back.
  */
 @Component
 @Order(2)

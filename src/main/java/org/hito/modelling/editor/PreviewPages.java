@@ -29,7 +29,10 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.w3c.dom.Element;
 import tools.jackson.databind.node.JsonNodeFactory;
 
-/** Shows a form or a task of a release as its users will see it. Answers are validated but not stored. */
+/**
+ * The model editor's preview, which shows a form or a task as its users will see it. Answers are validated but not
+ * stored.
+ */
 @Controller
 class PreviewPages {
 

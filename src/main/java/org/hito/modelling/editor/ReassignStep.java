@@ -14,7 +14,10 @@ import org.w3c.dom.Element;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Changes who does a step and by when. The step moves to the lane of its new performers. */
+/**
+ * A model editor action that changes who does a user task of a BPMN process, and by when. In the diagram, the task
+ * moves to the lane of its new assignees.
+ */
 @Component
 @Order(1)
 class ReassignStep implements GuidedChange {

@@ -8,7 +8,10 @@ import org.w3c.dom.Element;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Removes a step with its condition, its decision and its own form. */
+/**
+ * A model editor action that removes a user task from a BPMN process. The gateways of its condition and review decision
+ * are removed too, and so are forms that are no longer used.
+ */
 @Component
 @Order(3)
 class RemoveStep implements GuidedChange {

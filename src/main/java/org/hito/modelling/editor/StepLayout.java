@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Optional;
 import org.w3c.dom.Element;
 
-/** Draws an inserted step in a new column to the right of the previous task, in a free row of its lane. */
+/**
+ * Draws a newly inserted task in a BPMN diagram: in a new column to the right of the previous task, in a free row of
+ * its lane.
+ */
 final class StepLayout {
 
     /** The gateways and flows around a conditional task. */

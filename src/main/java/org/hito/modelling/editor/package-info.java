@@ -1,4 +1,7 @@
-/** Edits the files of a draft: guided forms for common changes, the bpmn.io editors, and previews. */
+/**
+ * The editor for the processes, forms and decision tables of a draft model release: forms for common changes, the
+ * bpmn.io editors, and previews.
+ */
 @NullMarked
 package org.hito.modelling.editor;
 

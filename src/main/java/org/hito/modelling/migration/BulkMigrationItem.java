@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.workflow.migration.MigrationChange;
 
-/** One initiative in a bulk migration. */
+/** The state of one initiative in a bulk migration of running processes to the active model release. */
 @Schema(name = "BulkItem")
 public record BulkMigrationItem(UUID initiative, String name, State state, List<MigrationChange> changes) {
 

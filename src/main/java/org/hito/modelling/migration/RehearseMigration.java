@@ -7,7 +7,10 @@ import org.hito.platform.Ids;
 import org.hito.platform.Permission;
 import org.jspecify.annotations.Nullable;
 
-/** Shows what a migration would change. Only the audit entry is stored. */
+/**
+ * Does a dry run of migrating an initiative's running processes to the active model release, and reports what would
+ * change. Only an audit entry is stored.
+ */
 @CommandRoute(
         name = "rehearse-migration",
         summary = "Rehearse the migration of an initiative to the active release",

@@ -17,7 +17,10 @@ import org.hito.workflow.migration.SkippedSteps;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 
-/** Queues the migration of every initiative whose rehearsal succeeded. */
+/**
+ * Starts migrating the initiatives that run on a given model release to the active one. It queues those whose rehearsal
+ * (dry run) succeeded.
+ */
 @CommandRoute(
         name = "start-bulk-migration",
         summary = "Start migrating the rehearsed initiatives on this release to the active one",

@@ -1,4 +1,7 @@
-/** Rehearses and runs the migration of one initiative, or of all initiatives on a release. */
+/**
+ * Migrates the running processes of one or many initiatives to the active model release (version of the processes and
+ * forms). A migration can first be rehearsed as a dry run.
+ */
 @NullMarked
 package org.hito.modelling.migration;
 

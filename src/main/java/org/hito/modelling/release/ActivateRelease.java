@@ -12,7 +12,10 @@ import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.hito.workflow.engine.ModelDeployment;
 
-/** Makes a release the one that new processes follow. Going back to a release that was active before needs no vote. */
+/**
+ * Activates a model release (a version of the chamber's processes and forms), so that new process instances use it.
+ * Going back to a release that was active before needs no council vote.
+ */
 @CommandRoute(
         name = "activate-model-release",
         summary = "Activate a release, or go back to one that was active before",

@@ -6,7 +6,10 @@ import org.hito.identity.community.CommunitySettings;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
-/** Whether a release needs the promoter council's approval before it is activated. */
+/**
+ * The setting for whether a model release (a version of the chamber's processes and forms) needs the promoter council's
+ * approval before it is activated.
+ */
 @Component
 @Order(32)
 public class ApprovalSetting implements CommunitySetting {

@@ -7,7 +7,10 @@ import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.platform.Permission;
 
-/** Gives up a draft or an approved release. Its files stay on record. */
+/**
+ * Discards a model release (a version of the chamber's processes and forms) that is a draft, or is approved but not yet
+ * active. Its files stay stored.
+ */
 @CommandRoute(
         name = "discard-model-release",
         summary = "Discard a draft or an approved release",

@@ -28,7 +28,10 @@ import org.hito.workflow.region.ModelFault;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Reads and changes releases. Only the methods that say so check the current user's access. */
+/**
+ * Reads and changes model releases: versions of the chamber's processes, forms and decision tables. A method checks the
+ * current user's access only if its comment says so.
+ */
 @Component
 public class ModelReleases implements SubjectLoader<ModelRelease> {
 

@@ -12,10 +12,10 @@ import org.hito.workflow.region.RegionFolder;
 import org.hito.workflow.region.TranslationFile;
 
 /**
- * Combines a draft with a release that was activated after the draft was started. Models and forms are merged file by file,
- * and English texts key by key.
+ * A three-way merge of a draft model release with a release that was activated after the draft was started. Process
+ * models and forms are merged file by file, and English texts key by key.
  *
- * @param base the own files from which both started
+ * @param base the customised files from which both started
  */
 record ReleaseMerge(Map<String, byte[]> base, Map<String, byte[]> draft, Map<String, byte[]> active) {
 

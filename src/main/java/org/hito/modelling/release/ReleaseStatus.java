@@ -3,7 +3,9 @@ package org.hito.modelling.release;
 import java.util.Locale;
 import java.util.Set;
 
-/** The life cycle of a release. Only a draft's files can change. */
+/**
+ * The life cycle of a model release (a version of the chamber's processes and forms). Only a draft's files can change.
+ */
 public enum ReleaseStatus {
     DRAFT,
     SUBMITTED,

@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Stores releases, their files and their deployments. */
+/**
+ * SQL access to model releases (versions of the chamber's processes and forms), their files and their Camunda
+ * deployments.
+ */
 @Component
 class ReleaseTable {
 

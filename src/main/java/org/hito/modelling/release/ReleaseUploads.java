@@ -16,7 +16,10 @@ import org.hito.workflow.region.RegionTranslations;
 import org.springframework.stereotype.Component;
 import org.springframework.web.multipart.MultipartFile;
 
-/** Turns an administrator's upload into a new draft, or adds it to an existing one. */
+/**
+ * Turns the process models and forms that an administrator uploads into a new draft model release, or adds them to an
+ * existing draft.
+ */
 @Component
 public class ReleaseUploads {
 

@@ -19,7 +19,10 @@ import org.hito.workflow.region.ModelFiles;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Finds the initiatives that have work in progress on a release or a model. An initiative can be on several releases. */
+/**
+ * Finds the initiatives whose running processes use a given model release or process model. One initiative can use
+ * several releases at once.
+ */
 @Component
 public class ReleaseUsage {
 

@@ -11,7 +11,10 @@ import org.hito.form.FieldError;
 import org.hito.platform.Permission;
 import org.jspecify.annotations.Nullable;
 
-/** Removes one of a draft's own files. If it replaced a shipped file, that one applies again. */
+/**
+ * Removes a customised file from a draft model release. If it replaced a file shipped with Hito, that one applies
+ * again.
+ */
 @CommandRoute(
         name = "remove-model-release-file",
         summary = "Remove one of a draft's own files",

@@ -15,7 +15,10 @@ import org.hito.workflow.region.ModelFiles;
 import org.hito.workflow.region.RegionFolder;
 import org.springframework.util.StringUtils;
 
-/** Collects uploaded archives and single files under the names that they have in a release. */
+/**
+ * Collects the process models, forms and translations of an upload, unpacking ZIP archives, and gives each file its
+ * path in a model release.
+ */
 final class UploadedFiles {
 
     /** The layout of {@code hito.models-dir}, inside any wrapping folders. */

@@ -17,7 +17,10 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Serves the files of a release to administrators and auditors, as attachments that no browser renders. */
+/**
+ * Serves the process models and forms of a model release to administrators and auditors, as attachments that no browser
+ * renders.
+ */
 @RestController
 class ReleaseDownloads {
 

@@ -6,7 +6,7 @@ import org.hito.platform.MenuSection;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** The navigation link to the releases. */
+/** The navigation link to the model releases (versions of the chamber's processes and forms). */
 @Configuration(proxyBeanMethods = false)
 class ReleaseMenu {
 

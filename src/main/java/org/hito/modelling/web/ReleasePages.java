@@ -24,7 +24,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** Shows the list of releases and the page of one release. */
+/** Shows the list of model releases (versions of the chamber's processes and forms) and the page of each. */
 @Controller
 class ReleasePages {
 

@@ -23,7 +23,10 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.multipart.MultipartFile;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** Receives the upload forms. A rejected upload returns to its form with the reason. */
+/**
+ * Handles the forms that upload process models and forms into a draft model release. A rejected upload returns to its
+ * page with the reason.
+ */
 @Controller
 @NotACommand(NotACommand.Reason.UPLOAD)
 class ReleaseUploadPages {

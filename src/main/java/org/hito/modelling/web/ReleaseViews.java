@@ -24,7 +24,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Describes releases for the API and the pages. */
+/**
+ * Builds the views of model releases (versions of the chamber's processes and forms) for the REST API and the pages.
+ */
 @Component
 class ReleaseViews implements ApiView<ModelRelease, ReleaseViews.ReleaseDetails> {
 

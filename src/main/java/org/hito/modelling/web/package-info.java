@@ -1,4 +1,4 @@
-/** The pages and the API of releases. */
+/** The pages and REST API for model releases: versions of the chamber's processes and forms. */
 @NullMarked
 package org.hito.modelling.web;
 

@@ -17,7 +17,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Serves a session as an iCalendar file. */
+/** Serves a council meeting as an iCalendar file. */
 @RestController
 @ApiTag(ApiSubject.SESSIONS)
 class SessionCalendarApi {

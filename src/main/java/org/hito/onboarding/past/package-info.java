@@ -1,4 +1,7 @@
-/** The sheets of a workbook that hold an initiative's past, and the code that records each of them. */
+/**
+ * Imports the workbook sheets with an existing initiative's historical data: projects, indicators, annual plans and
+ * money.
+ */
 @NullMarked
 package org.hito.onboarding.past;
 

@@ -15,7 +15,10 @@ import org.hito.spreadsheet.upload.UploadStore;
 import org.springframework.http.HttpStatus;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Imports an uploaded workbook, and discards the upload. It reads the files before it opens its own transaction. */
+/**
+ * Confirms the import of an existing initiative from an uploaded workbook, and discards the upload. It reads the files
+ * before it opens its own transaction.
+ */
 @CommandRoute(
         name = "confirm-workbook",
         summary = "Import an uploaded workbook of an existing initiative; 409 if it has errors",

@@ -34,8 +34,9 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Connects the workbook of an existing initiative, or one file for each sheet, to the common import flow. The scope is null
- * if the workbook creates the initiative, and otherwise the initiative that receives more historical data.
+ * Plugs the import of an existing initiative into the generic spreadsheet import. The upload is one workbook, or one
+ * file per sheet. The methods' {@code scope} is the id of the initiative that receives more historical data, or null if
+ * the upload creates the initiative.
  */
 @Component
 public class InitiativeImporter implements Importer {
@@ -116,7 +117,7 @@ public class InitiativeImporter implements Importer {
         return "/imports/initiative/" + upload;
     }
 
-    /** The answers to the form. The sheets of the past are not read. */
+    /** The answers to the form. The sheets with historical data are not read. */
     public ParsedSheets read(Mapping mapping) {
         WorkbookReport report = report(mapping);
         ObjectNode data = answers(mapping, report);
@@ -140,7 +141,7 @@ public class InitiativeImporter implements Importer {
         return data;
     }
 
-    /** Brings the initiative in with valid answers, after warning of doubtful names. The council is not asked yet. */
+    /** Imports the initiative with valid answers, after warning of doubtful names. The council is not asked yet. */
     Initiative bringIn(Mapping mapping, ObjectNode data, WorkbookReport report) {
         known.warnings(data).forEach(it -> report.warn("DOUBTFUL_NAME", it));
         return start.create(forms.input(schema(mapping).form(), data, null));

@@ -24,7 +24,10 @@ import org.hito.workflow.task.TaskForms;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 
-/** Recognises the sheets and columns of an initiative's workbook. They follow from the deployed form. */
+/**
+ * Recognises the sheets and columns in the workbook from which an initiative is imported. They are derived from the
+ * fields of the deployed import form.
+ */
 final class InitiativeSchema implements ImportSchema {
 
     private final TaskForms.PreparedForm form;

@@ -12,8 +12,8 @@ import org.hito.organisation.register.Organisations;
 import org.springframework.stereotype.Component;
 
 /**
- * Undoes a workbook import by annulling the organisations that it registered. It annuls them one by one, because unlike the
- * bulk reversal this also removes their annulled pledges and their participation in an annulled initiative.
+ * Undoes a workbook import by annulling the organisations that it registered. It annuls them one by one rather than in
+ * bulk, because only that also removes their annulled pledges and their participation in an annulled initiative.
  */
 @Component
 class NewOrganisationReversal implements ImportReversal {

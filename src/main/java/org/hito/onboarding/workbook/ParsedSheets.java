@@ -7,7 +7,8 @@ import org.hito.spreadsheet.mapping.ProblemGroup;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The result of reading the uploaded sheets.
+ * The result of reading an uploaded workbook into the form that imports an initiative: the answers, errors and
+ * warnings.
  *
  * @param data the answers to the form, valid or not
  * @param faults all errors with their locations; nothing is imported until they are fixed

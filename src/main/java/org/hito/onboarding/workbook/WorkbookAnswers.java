@@ -25,7 +25,10 @@ import org.springframework.util.MultiValueMap;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Turns the sheets of one workbook into the answers of the form, and traces each error back to its cell. */
+/**
+ * Converts the sheets of an uploaded workbook into answers to the form that imports an initiative. It traces each
+ * validation error back to its cell.
+ */
 final class WorkbookAnswers {
 
     private static final String PHASE = "phase";

@@ -22,7 +22,7 @@ import org.hito.spreadsheet.table.Sheet;
 import org.springframework.context.MessageSource;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Collects the errors and warnings of one workbook. */
+/** Collects the errors and warnings found while an initiative is imported from a workbook. */
 final class WorkbookReport implements HistoricalDataProblems {
 
     private static final Set<IgnoredPart.Kind> SKIPPED_ROWS = Set.of(IgnoredPart.Kind.TOTAL, IgnoredPart.Kind.FOOTNOTE);

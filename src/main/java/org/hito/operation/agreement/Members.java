@@ -15,7 +15,10 @@ import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.RegisteredParticipant;
 import org.springframework.stereotype.Component;
 
-/** Finds an initiative's member organisations and who may sign for them: their adviser and their contacts with an account. */
+/**
+ * Finds an initiative's member organisations and who may sign the members' agreement for each: its representative on
+ * the advisory council, and its contacts who have an account.
+ */
 @Component
 class Members {
 

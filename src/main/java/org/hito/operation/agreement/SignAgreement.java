@@ -20,7 +20,10 @@ import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
 
-/** The director or the professional records that a member has signed the agreement on paper. */
+/**
+ * Records that an organisation has signed an initiative's members' agreement on paper. The team's director or
+ * professional may do so.
+ */
 @CommandRoute(
         name = "sign-agreement",
         summary = "Record a member's signature on paper",

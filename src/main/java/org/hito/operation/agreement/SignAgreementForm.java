@@ -5,5 +5,5 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** A signature on paper. */
+/** The form that records an organisation's signature on paper of an initiative's members' agreement. */
 record SignAgreementForm(UUID organisation, String signer, LocalDate signedOn, @Nullable List<String> evidence) {}

@@ -17,7 +17,7 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 
-/** The current user signs the agreement for a member organisation. */
+/** Lets the current user sign an initiative's members' agreement online, on behalf of a member organisation. */
 @CommandRoute(
         name = "sign-agreement-with-account",
         summary = "Sign the agreement for an organisation",

@@ -25,7 +25,10 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The director or the professional writes a new version of the agreement of members. Everybody who may sign it is notified. */
+/**
+ * Stores a new version of an initiative's members' agreement, and notifies everybody who may sign it. The team's
+ * director or professional may do so.
+ */
 @CommandRoute(
         name = "write-agreement",
         summary = "Write a new version of the agreement, which all members sign again",

@@ -1,4 +1,7 @@
-/** The members' agreement of an initiative, with its rights and duties (Q27), and its signatures. */
+/**
+ * The members' agreement of an initiative, which states the rights and duties of its member organisations, and its
+ * signatures.
+ */
 @NullMarked
 package org.hito.operation.agreement;
 

@@ -13,7 +13,10 @@ import org.hito.workflow.task.Answers;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Only the director comments, and an initiative has one comment for each cut-off date. */
+/**
+ * Enforces the rules for comments on the management report: only an initiative's director writes them, and there is at
+ * most one for each cut-off date.
+ */
 @Component
 class ReportCommentRules {
 

@@ -14,7 +14,9 @@ import org.hito.workflow.task.TaskForms;
 import org.springframework.http.HttpStatus;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The director writes a comment, and returns to a report that shows it. */
+/**
+ * Stores the director's comment on an initiative for the management report, and redirects to a report that shows it.
+ */
 @CommandRoute(
         name = "write-report-comment",
         summary = "Write the director's comment for the management report",

@@ -11,7 +11,10 @@ import java.util.stream.Stream;
 import org.hito.platform.BadInput;
 import org.hito.platform.NameNormaliser;
 
-/** When governments end. A term applies to every initiative, or only to those whose territory names a place. */
+/**
+ * The terms of office of governments, parsed from a setting, which give the date on which each government ends. A term
+ * applies to every initiative, or only to those in a named territory.
+ */
 final class GovernmentTerms {
 
     private static final String EVERYWHERE = "*";

@@ -8,7 +8,10 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
-/** The terms of governments. The default is Colombia's, where all governors and mayors leave office on the same day. */
+/**
+ * The setting for governments' terms of office, so that initiatives can prepare for a change of government. The default
+ * is Colombia's, where all governors and mayors leave office on the same day.
+ */
 @Component
 @Order(9)
 class GovernmentTermsSetting implements CommunitySetting {

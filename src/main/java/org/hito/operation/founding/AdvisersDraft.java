@@ -25,8 +25,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Proposes holders for the unfilled seats of an advisory council from the phase III design. It matches firm names to the
- * directory and people's names to accounts. Unmatched values stay open, so the proposal is valid as it is.
+ * Proposes members for the unfilled seats of an initiative's advisory council, from the names planned during its
+ * creation. It matches firm names to the directory and people's names to accounts. Unmatched values stay empty, so the
+ * proposal can be submitted as it is.
  */
 @Component
 public class AdvisersDraft {

@@ -8,7 +8,7 @@ import java.util.UUID;
 /**
  * A director's term of office.
  *
- * @param profile the person's qualifications, as the phase III design names them (Q29)
+ * @param profile the person's qualifications, as planned in phase III of the initiative's creation
  * @param until the last day, inclusive
  */
 record Appointment(

@@ -11,8 +11,8 @@ import org.hito.platform.CommunityCalendar;
 import org.springframework.stereotype.Component;
 
 /**
- * Proposes the director's next term, from today or from the end of the last one. Its length of two years is Hito's own
- * choice.
+ * Proposes the next term of office of an initiative's director, starting today or when the last term ends. The length
+ * of two years is Hito's own default.
  */
 @Component
 public class AppointmentDraft {

@@ -9,7 +9,7 @@ import org.hito.workflow.task.FormTextSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Labels a director's profile with the texts of the appointment form. */
+/** Translates the codes of a director's qualifications into the labels that the appointment form uses for them. */
 @Component
 class DirectorProfileLabels {
 

@@ -3,7 +3,10 @@ package org.hito.operation.founding;
 import org.hito.workflow.deadline.DeadlineSource;
 import org.springframework.stereotype.Component;
 
-/** The end of a director's term. The founding process opens a task for the next appointment in time. */
+/**
+ * Supplies the end of each director's term of office as a deadline for the calendar. It is not listed as pending work,
+ * because a workflow task for the next appointment opens in time.
+ */
 @Component
 class DirectorTermDeadlines implements DeadlineSource {
 

@@ -5,9 +5,9 @@ package org.hito.operation.founding;
  * working groups.
  */
 public enum Founded {
-    /** The advisory council with its nine members (Q31). */
+    /** The advisory council with its nine members. */
     ADVISERS,
-    /** The director's appointment, with its profile and term (Q29). */
+    /** The director's appointment, with its profile and term. */
     DIRECTION,
     GROUPS
 }

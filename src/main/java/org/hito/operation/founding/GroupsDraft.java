@@ -7,7 +7,10 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Proposes the designed working groups that do not exist yet, each with the director as its first member. */
+/**
+ * Proposes the working groups that an initiative planned during its creation and has not formed yet. Each has the
+ * director as its first member.
+ */
 @Component
 public class GroupsDraft {
 

@@ -9,7 +9,7 @@ import org.hito.initiative.FirmsOfCluster;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
 
-/** Recognises the placeholder names that a design uses for seats without a holder. */
+/** Recognises the placeholder names that stand for unnamed members in an initiative's planned advisory council. */
 @Component
 class SeatPlaceholders {
 

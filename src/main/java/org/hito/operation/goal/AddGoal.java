@@ -10,7 +10,7 @@ import org.hito.workflow.task.CommandForm;
 import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpStatus;
 
-/** Adds a goal to the promoter council's list. */
+/** Adds a regional goal, such as one of a development plan, to the list that the promoter council maintains. */
 @Order(1)
 @CommandRoute(
         name = "define-goal",

@@ -6,7 +6,7 @@ import org.hito.register.Register;
 import org.hito.workflow.task.CommandForm;
 import org.springframework.core.annotation.Order;
 
-/** Changes a goal. Its links remain. */
+/** Changes a regional goal. The actions, projects and indicators that are linked to it stay linked. */
 @Order(0)
 @CommandRoute(
         name = "define-goal",

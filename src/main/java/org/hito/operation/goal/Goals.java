@@ -23,7 +23,10 @@ import org.hito.workflow.task.Answers;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Reads the regional goals, and has the rules of their list. Every user may read them. */
+/**
+ * Reads the regional goals, and enforces the rules of their list: who maintains it, unique codes and a maximum of
+ * active goals. Every user may read them.
+ */
 @Component
 public class Goals implements SubjectLoader<Goal> {
 

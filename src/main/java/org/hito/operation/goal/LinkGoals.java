@@ -17,7 +17,10 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The director or the professional chooses the goals to which a record contributes. */
+/**
+ * Sets the regional goals to which a plan action, project or indicator contributes. The team's director or professional
+ * may do so.
+ */
 @CommandRoute(
         name = "link-goals",
         summary = "Set the regional goals of the plan action, project or indicator with this id",

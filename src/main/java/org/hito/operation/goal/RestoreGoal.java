@@ -5,7 +5,7 @@ import org.hito.command.CommandRoute;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 
-/** Makes a retired goal active again. */
+/** Makes a retired regional goal active again. */
 @CommandRoute(
         name = "restore-goal",
         summary = "Restore a retired regional goal",

@@ -5,7 +5,10 @@ import org.hito.command.CommandRoute;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 
-/** Takes a goal out of the report and stops new links to it. Its page and its links remain. */
+/**
+ * Retires a regional goal, so that it is left out of the report and no more work can be linked to it. Its page and its
+ * existing links remain.
+ */
 @CommandRoute(
         name = "retire-goal",
         summary = "Retire a regional goal",

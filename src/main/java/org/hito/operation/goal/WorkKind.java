@@ -1,6 +1,6 @@
 package org.hito.operation.goal;
 
-/** The kinds of records that can be linked to a goal. */
+/** The kinds of work that can be linked to a regional goal. */
 public enum WorkKind {
     ACTION,
     PROJECT,

@@ -12,7 +12,10 @@ import org.hito.workflow.task.FormEntries;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 
-/** Derives the next communications from the communication plan of phase IV. */
+/**
+ * Calculates when an initiative should next inform each of its audiences, from the communication plan written in its
+ * last creation phase.
+ */
 @Component
 class CommunicationPlan {
 

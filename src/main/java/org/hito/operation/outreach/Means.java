@@ -1,6 +1,9 @@
 package org.hito.operation.outreach;
 
-/** The channel of a communication (Q26). The constants match the communication plan's form. */
+/**
+ * A channel through which an initiative informs an audience, such as the press or a newsletter. The constants match the
+ * options in the communication plan's form.
+ */
 public enum Means {
     TAILORED_TALKS,
     MASS_EVENTS,

@@ -4,7 +4,7 @@ import java.time.LocalDate;
 import java.util.List;
 
 /**
- * The next communication that the plan calls for.
+ * The next message that an initiative's communication plan schedules for one audience.
  *
  * @param message what this audience should know
  * @param due the date, counted from the last communication to this audience

@@ -1,6 +1,9 @@
 package org.hito.operation.outreach;
 
-/** The audience of a communication (Q26). The constants match the communication plan's form. */
+/**
+ * An audience that an initiative informs about its work, such as firms or the economic press. The constants match the
+ * options in the communication plan's form.
+ */
 public enum PublicAudience {
     COUNCILS_ASSEMBLIES,
     CABINETS,

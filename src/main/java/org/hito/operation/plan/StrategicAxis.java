@@ -1,6 +1,6 @@
 package org.hito.operation.plan;
 
-/** The strategic axis to which an action contributes (Q19). */
+/** The strategic area to which an action in an initiative's annual plan contributes. */
 public enum StrategicAxis {
     LEADERSHIP_STRATEGY,
     NETWORKS_COOPERATION,

@@ -4,7 +4,7 @@ import java.time.LocalDate;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The form for a representation of firms before a government. */
+/** The form that records an issue that an initiative raises with a government on behalf of its firms. */
 public record RecordRepresentationForm(
         String topic,
         String forum,

@@ -1,4 +1,7 @@
-/** Advocacy before governments on behalf of firms (Q23): its mandate, the interest it serves, and its outcome. */
+/**
+ * An initiative's advocacy before governments on behalf of its firms: the mandate for each issue, the interest that it
+ * serves, and the outcome.
+ */
 @NullMarked
 package org.hito.operation.representation;
 

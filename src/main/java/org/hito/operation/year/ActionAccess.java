@@ -16,7 +16,7 @@ import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.springframework.stereotype.Component;
 
-/** Loads the actions of a year's plan, and says who may report on them. */
+/** Loads an action of an initiative's annual plan for a command, and decides who may report its progress. */
 @Component
 public class ActionAccess implements SubjectLoader<PlannedAction> {
 
@@ -52,7 +52,7 @@ public class ActionAccess implements SubjectLoader<PlannedAction> {
                 + subject.year().number() + "/actions/" + subject.action().id();
     }
 
-    /** The director and the professional report on the actions of an approved plan, while the initiative is at work. */
+    /** The director and the professional report on the actions of an approved plan, while the initiative is active. */
     Permission permission(OperatingYear operatingYear) {
         UUID person = people.current().id();
         boolean works = team.of(operatingYear.initiative()).stream()

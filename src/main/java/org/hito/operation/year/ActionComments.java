@@ -8,7 +8,10 @@ import org.hito.workflow.teamwork.Commentable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Lets the team comment on plan actions. The conversation links to the annual plan, which all its readers may open. */
+/**
+ * Lets an initiative's team comment on the actions of its annual plan. Comments link to the plan's page, because
+ * everyone who reads them may open it.
+ */
 @Component
 class ActionComments implements Commentable {
 

@@ -19,8 +19,8 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Secret links at which an action's owner reports progress without an account. Each action has at most one. It opens nothing
- * else, is shown once, can be withdrawn and expires with the action.
+ * Manages the secret links at which the owner of an annual plan's action reports progress without an account. Each
+ * action has at most one link. It opens nothing else, is shown once, can be withdrawn and expires with the action.
  */
 @Component
 public class ActionLinks {

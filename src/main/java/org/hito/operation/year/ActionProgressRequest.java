@@ -7,7 +7,7 @@ import org.hito.command.ExtraKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A progress report on an action.
+ * The request that reports progress on an action of an initiative's annual plan.
  *
  * @param progress in per cent
  * @param note one line on what happened; if omitted, the previous note stays

@@ -21,7 +21,10 @@ import org.hito.workflow.task.FormPrefill;
 import org.springframework.http.HttpStatus;
 import tools.jackson.databind.node.JsonNodeFactory;
 
-/** Adds an action to the running year. The document that the council approved stays as it was. */
+/**
+ * Adds an action to an initiative's approved annual plan during the year. The plan document that the council approved
+ * stays unchanged.
+ */
 @CommandRoute(
         name = "add-action",
         summary = "Add an action to the approved plan of the running year",

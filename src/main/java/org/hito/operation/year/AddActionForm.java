@@ -6,7 +6,7 @@ import org.hito.operation.plan.StrategicAxis;
 import org.hito.operation.plan.YearAction;
 import org.jspecify.annotations.Nullable;
 
-/** An action that is added to the running year. */
+/** The form that adds an action to an initiative's approved annual plan during the year. */
 record AddActionForm(
         String name,
         StrategicAxis axis,

@@ -4,7 +4,7 @@ import java.util.UUID;
 import org.hito.initiative.PendingClosures;
 import org.springframework.stereotype.Component;
 
-/** Reports a pending closure when the council has rejected an initiative's annual report. */
+/** Lets other modules know that an initiative is being closed because the council has rejected its annual report. */
 @Component
 class ClosureByRejectedReport implements PendingClosures {
 

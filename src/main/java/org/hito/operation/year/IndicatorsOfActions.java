@@ -8,7 +8,7 @@ import org.hito.operation.plan.YearActions;
 import org.hito.results.reading.PlannedIndicators;
 import org.springframework.stereotype.Component;
 
-/** Lists the indicators that the current year's actions name. */
+/** Lists the indicators that the actions in an initiative's current annual plan refer to. */
 @Component
 class IndicatorsOfActions implements PlannedIndicators {
 

@@ -8,7 +8,10 @@ import org.hito.platform.Secret;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
 
-/** Creates the address at which an action's owner reports progress without signing in. It replaces the earlier address. */
+/**
+ * Creates the secret link at which the owner of an annual plan's action reports progress without signing in. It
+ * replaces any earlier link.
+ */
 @CommandRoute(
         name = "make-action-link",
         summary = "Create the link for an action's owner, replacing the earlier one",

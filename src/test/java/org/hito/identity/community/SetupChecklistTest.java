@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests which setup step comes next on the way to the first session. */
+/** Tests which step the setup checklist of a new installation shows next, and that it ends once a council has met. */
 class SetupChecklistTest {
 
     private record Step(String name, boolean done, boolean canWait, boolean endsTheBeginning) implements SetupStep {

@@ -11,7 +11,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** A migration cannot write an audit entry, so a setting that it stores would be reported as forged. */
+/**
+ * Checks that every community setting that a database migration inserts is also listed for logging at startup. A
+ * migration cannot write an audit entry, so the setting would otherwise be reported as forged.
+ */
 class StoredSettingsTest {
 
     private static final Pattern WRITE = Pattern.compile("(?:INTO|UPDATE|DELETE FROM) community_setting\\b[^;]*");

@@ -26,7 +26,10 @@ import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 
-/** Tests Hito under a context path, and with a configured proxy that is not the one sending the request. */
+/**
+ * Checks that links, forms and redirects work when Hito runs under a context path, and that forwarded headers from an
+ * untrusted proxy are ignored.
+ */
 @DemoTest
 @OwnContext("runs below a context path")
 class BelowPathIT {

@@ -29,7 +29,10 @@ import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.mock.web.MockMultipartFile;
 import org.springframework.test.web.servlet.MockMvc;
 
-/** A withdrawn file is closed to everybody but auditors, unless a council has already received it. */
+/**
+ * Checks that only auditors can open a withdrawn file, except that a council can still open one that was submitted to
+ * it.
+ */
 @HitoTest
 class DocumentWithdrawalTest {
 

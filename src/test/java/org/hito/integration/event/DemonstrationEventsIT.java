@@ -15,7 +15,9 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.RequestPostProcessor;
 
-/** The ids and links of the demonstration's events lead to records that their reader may open. */
+/**
+ * Checks, with the demo data, that the ids and links in the event feed lead to records that the polling user may open.
+ */
 @DemoTest
 class DemonstrationEventsIT {
 

@@ -39,7 +39,10 @@ import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A poller gets each event that it may read exactly once, in whatever order the writers commit. */
+/**
+ * Checks that a client that polls the event feed gets each event that it may read exactly once, in whatever order
+ * transactions commit.
+ */
 @HitoTest
 class EventFeedTest {
 

@@ -35,7 +35,10 @@ import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Each live table agrees with the endpoints that show the same records to the same reader. */
+/**
+ * Checks that each live table (a data feed for Excel and Power BI) gives a user the same records and values as the
+ * other REST endpoints.
+ */
 @DemoTest
 @ValidatesResponses
 class LiveTablesIT {

@@ -11,7 +11,10 @@ import org.hito.modelling.editor.GuidedEditor;
 import org.hito.workflow.engine.ShippedModels;
 import org.junit.jupiter.api.Test;
 
-/** What the council reads about guided changes, and what their author is warned of. */
+/**
+ * Tests the summary of edits to processes and forms that the council reads before approving them, and the warnings that
+ * their author gets.
+ */
 class ChangeSummaryTest {
 
     private static final String PHASE = "bpmn/creation/phase-strategy.bpmn";

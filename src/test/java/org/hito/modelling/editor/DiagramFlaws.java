@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.w3c.dom.Element;
 
-/** Finds what makes a diagram untidy. */
+/** Finds layout flaws in a BPMN diagram, such as overlapping nodes and flows that are diagonal or cross a node. */
 final class DiagramFlaws {
 
     private DiagramFlaws() {}

@@ -15,7 +15,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 import org.springframework.test.web.servlet.request.MockMvcRequestBuilders;
 
-/** The common changes, made with plain form posts. */
+/** Tests the model editor's form-based changes to processes, forms and decision tables, using plain HTTP form posts. */
 class GuidedChangesIT extends ReleaseTestBase {
 
     private static final String FORM = "forms/council/verify-condition.form";

@@ -18,7 +18,10 @@ import tools.jackson.core.json.JsonReadFeature;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Makes guided changes to a draft in memory, in a community without groups or people. */
+/**
+ * A test helper that applies the model editor's form-based changes to a draft in memory. No user groups or people exist
+ * to assign tasks to.
+ */
 public final class GuidedEditor {
 
     private static final JsonMapper JSON = JsonMapper.builder()

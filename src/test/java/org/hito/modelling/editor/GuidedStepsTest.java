@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Every change that the editor offers passes the check and leaves a tidy diagram. */
+/** Checks that every change to process steps that the model editor offers gives a valid model and a tidy diagram. */
 class GuidedStepsTest {
 
     private static final String PHASE = "bpmn/creation/phase-strategy.bpmn";

@@ -26,7 +26,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
-/** Many initiatives are migrated as rehearsed, although the work is cut off in the middle of one of them. */
+/**
+ * Checks that a bulk migration of initiatives to a new model release has the result of its dry run, even if the
+ * database connection is killed midway.
+ */
 class BulkMigrationIT extends MigrationTestBase {
 
     private static final Duration PATIENCE = Duration.ofMinutes(3);

@@ -35,7 +35,10 @@ import org.springframework.test.context.event.ApplicationEvents;
 import org.springframework.test.context.event.RecordApplicationEvents;
 import tools.jackson.databind.JsonNode;
 
-/** The migration of one initiative. */
+/**
+ * Tests migrating one initiative's running processes to changed process models, such as those with added or removed
+ * steps.
+ */
 @RecordApplicationEvents
 class MigrationIT extends MigrationTestBase {
 

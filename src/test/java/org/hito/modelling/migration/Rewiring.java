@@ -22,7 +22,10 @@ import org.camunda.bpm.model.bpmn.instance.TimeDuration;
 import org.camunda.bpm.model.bpmn.instance.TimerEventDefinition;
 import org.hito.testing.ChangedProcess;
 
-/** Changes the flows of a process. The result has no layout. */
+/**
+ * A test helper that changes the sequence flows of a BPMN process, for migration tests. The result has no diagram
+ * layout.
+ */
 final class Rewiring {
 
     private final Map<String, String> files;

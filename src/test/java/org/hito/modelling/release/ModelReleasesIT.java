@@ -30,7 +30,10 @@ import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The life of a release, through the API and the pages. */
+/**
+ * Tests uploading, validating, activating and rolling back model releases (versions of the processes and forms),
+ * through the REST API and the pages.
+ */
 class ModelReleasesIT extends ReleaseTestBase {
 
     private static final String API = "/api/model-releases";

@@ -10,7 +10,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which properties follow from the settings. Nothing here opens a connection. */
+/**
+ * Tests which Jakarta Mail properties, such as TLS and timeouts, are derived from the mail settings. It opens no
+ * connection.
+ */
 class SmtpDefaultsTest {
 
     private static final String REMOTE = "smtp.test.example";

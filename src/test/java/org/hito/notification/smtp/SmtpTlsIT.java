@@ -20,7 +20,10 @@ import org.springframework.boot.ssl.jks.JksSslStoreBundle;
 import org.springframework.boot.ssl.jks.JksSslStoreDetails;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
-/** What a server on loopback receives before and after TLS starts. */
+/**
+ * Tests when the mail sender uses TLS, and that it never sends the password to a remote server without it. The SMTP
+ * server runs on loopback.
+ */
 class SmtpTlsIT {
 
     private static final String STORE_PASSWORD = "for-tests";

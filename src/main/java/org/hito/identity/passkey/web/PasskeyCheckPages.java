@@ -17,7 +17,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
 
-/** A signed-in person proves their identity again with a passkey. */
+/** The page on which a signed-in user re-authenticates with a passkey. */
 @Controller
 @RequestMapping(Passkeys.CHECK)
 @NotACommand(NotACommand.Reason.SIGN_IN)

@@ -1,4 +1,4 @@
-/** The page and the API that show what a release changes. */
+/** The page and REST API that show what a model release (a version of the processes and forms) changes. */
 @NullMarked
 package org.hito.modelling.approval.web;
 

@@ -15,7 +15,10 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Reports on a bulk migration to administrators and auditors. */
+/**
+ * The REST endpoint that reports the progress of migrating all initiatives from one model release to the active one,
+ * for administrators and auditors.
+ */
 @RestController
 class BulkMigrationApi {
 

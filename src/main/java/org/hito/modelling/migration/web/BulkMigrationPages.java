@@ -15,7 +15,10 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** The migration of all initiatives on a release, for administrators and auditors. */
+/**
+ * The page for migrating all initiatives from one model release (version of the processes and forms) to the active one,
+ * for administrators and auditors.
+ */
 @Controller
 class BulkMigrationPages {
 

@@ -5,7 +5,9 @@ import org.hito.initiative.SectionPage;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** Lists the migration beside the process diagram of an initiative. */
+/**
+ * Adds a panel to the page of an initiative's process diagram, for migrating its processes to the active model release.
+ */
 @Configuration(proxyBeanMethods = false)
 class MigrationMenu {
 

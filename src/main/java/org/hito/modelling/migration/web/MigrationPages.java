@@ -22,7 +22,10 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** The migration of one initiative. Its team and auditors can read the page; administrators see no content on it. */
+/**
+ * The page for migrating one initiative's running processes to the active model release. Its team and auditors can read
+ * it; administrators see it without the initiative's content.
+ */
 @Controller
 class MigrationPages {
 

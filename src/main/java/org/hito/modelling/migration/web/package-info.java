@@ -1,4 +1,4 @@
-/** The pages and the API of migrations. */
+/** The pages and REST API for migrating initiatives' running processes to the active model release. */
 @NullMarked
 package org.hito.modelling.migration.web;
 

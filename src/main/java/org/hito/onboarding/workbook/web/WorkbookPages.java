@@ -26,7 +26,10 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.multipart.MultipartFile;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** The preview of a workbook, and the upload of a further one for an initiative that is already imported. */
+/**
+ * The pages that preview the import of an initiative's workbook, and that upload more historical data for an initiative
+ * that is already imported.
+ */
 @Controller
 class WorkbookPages {
 

@@ -5,7 +5,8 @@ import org.hito.initiative.ClosureOutcome;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The outcome of each open item, and what the initiative leaves behind.
+ * The form that closes an initiative: what happens to each item that is still open, and the director's closing
+ * statement.
  *
  * @param money the unspent money; null in older forms, which did not list it separately
  * @param sure confirms that the closure is final; null in older forms

@@ -1,4 +1,7 @@
-/** The form handler and task scope of {@code coming-end}. They contain no business rules. */
+/**
+ * The workflow task in which a director prepares for the end of a policy, plan or government that backs the initiative
+ * (the process {@code coming-end}). It contains no business rules.
+ */
 @NullMarked
 package org.hito.operation.continuity.process;
 

@@ -12,7 +12,10 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Prefills the director's next term. The following delegate records the appointment. */
+/**
+ * Prefills and validates the task form for a director's next term of office. The next step of the process records the
+ * appointment.
+ */
 @Component
 class AppointDirectorHandler implements FormHandler<AppointDirectorForm> {
 

@@ -9,7 +9,7 @@ import org.hito.operation.founding.FoundDesignedStructures;
 import org.hito.project.group.FormWorkingGroupForm;
 import org.springframework.stereotype.Component;
 
-/** Forms the working groups that were proposed. */
+/** The service task that creates an initiative's working groups, as submitted in the preceding task's form. */
 @Component
 class FormGroupsDelegate implements JavaDelegate {
 

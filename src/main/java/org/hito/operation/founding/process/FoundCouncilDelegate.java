@@ -10,7 +10,9 @@ import org.hito.operation.founding.FoundDesignedStructures;
 import org.hito.operation.founding.FoundDesignedStructures.NamedAdviser;
 import org.springframework.stereotype.Component;
 
-/** Creates the advisory council with the named advisers. */
+/**
+ * The service task that creates an initiative's advisory council, with the advisers named in the preceding task's form.
+ */
 @Component
 class FoundCouncilDelegate implements JavaDelegate {
 

@@ -4,7 +4,7 @@ import java.util.List;
 import org.hito.council.body.FirmPost;
 import org.jspecify.annotations.Nullable;
 
-/** The holders for the unfilled seats of the advisory council. */
+/** The task form that names the firms and people for the unfilled seats of an initiative's advisory council. */
 record NameAdvisersForm(List<Row> seats) {
 
     /** @param firm an id, or {@link NameAdvisersHandler#LATER}; {@code holder} likewise */

@@ -21,7 +21,10 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Prefills the unfilled advisory seats from the design. Unknown firms and holders may be left for later. */
+/**
+ * Prefills and validates the task form that names the members of an initiative's advisory council, starting from those
+ * planned during its creation. Firms and people may be left for later.
+ */
 @Component
 class NameAdvisersHandler implements FormHandler<NameAdvisersForm> {
 
@@ -94,7 +97,7 @@ class NameAdvisersHandler implements FormHandler<NameAdvisersForm> {
         return new FieldError("seats[%d].%s".formatted(row, field), "option", Map.of("kind", kind));
     }
 
-    /** The delegate after it founds the council. */
+    /** The next step of the process creates the council. */
     @Override
     public Map<String, Object> submitted(TaskFacts task, NameAdvisersForm form) {
         return Map.of();

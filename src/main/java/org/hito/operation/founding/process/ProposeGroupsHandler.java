@@ -12,7 +12,10 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Prefills the designed working groups. The following delegate forms those that the user kept. */
+/**
+ * Prefills the task form for an initiative's working groups with those planned during its creation. The next step of
+ * the process creates the groups that the user kept.
+ */
 @Component
 class ProposeGroupsHandler implements FormHandler<ProposeGroupsForm> {
 

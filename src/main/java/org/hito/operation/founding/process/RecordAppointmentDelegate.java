@@ -6,7 +6,9 @@ import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.hito.operation.founding.FoundDesignedStructures;
 import org.springframework.stereotype.Component;
 
-/** Records the director's appointment. */
+/**
+ * The service task that records the appointment of an initiative's director, as submitted in the preceding task's form.
+ */
 @Component
 class RecordAppointmentDelegate implements JavaDelegate {
 

@@ -4,7 +4,10 @@ import org.hito.workflow.task.FormEntries;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Loads the form that was submitted in the task before a delegate. It is already stored when the delegate runs. */
+/**
+ * Loads the form that a user submitted to set up an advisory council, director or working groups, for the service task
+ * that follows. The form is already stored when that task runs.
+ */
 @Component
 class SubmittedFoundingForms {
 

@@ -1,4 +1,7 @@
-/** The forms, delegates and task scope of the model {@code founding}. They contain no business rules. */
+/**
+ * The forms, delegates and task assignment of the BPMN process {@code founding}, which sets up an initiative's advisory
+ * council, director and working groups. They contain no business rules.
+ */
 @NullMarked
 package org.hito.operation.founding.process;
 

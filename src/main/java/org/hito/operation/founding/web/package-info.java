@@ -1,4 +1,7 @@
-/** The page and REST endpoint for an initiative's founding progress. */
+/**
+ * The page and REST endpoint for an initiative's progress in setting up its advisory council, director and working
+ * groups.
+ */
 @NullMarked
 package org.hito.operation.founding.web;
 
