@@ -3,7 +3,10 @@ package org.hito.platform;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** Holds the as-of time at which this thread reads data; null while it reads current data. */
+/**
+ * Holds the past instant for which this thread reads data, when a page is shown as of an earlier date. It is null while
+ * the thread reads current data.
+ */
 public final class AsOfTime {
 
     private static final ThreadLocal<@Nullable Instant> READ = new ThreadLocal<>();

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.support.JdbcUtils;
 import org.springframework.util.ReflectionUtils;
 
-/** A component of a record that is stored in the column of its name, as {@link Rows} reads it. */
+/** Reflective access to one component of a Java record, and the name of its database column as {@link Rows} maps it. */
 public final class RecordField {
 
     private final RecordComponent component;

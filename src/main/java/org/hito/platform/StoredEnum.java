@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.web.context.request.RequestAttributes;
 
 /**
- * Parses enum values read from the database, where the database owner may have written unknown ones. A read-only page
- * substitutes an empty value or the last constant, which has no consequences, and shows the stored text. A command is
- * rejected.
+ * Parses enum values read from the database, where a direct edit may have left unknown ones. For an unknown value, a
+ * read-only request gets a fallback (an empty value or the last constant) and the page shows the stored text. A request
+ * that changes data is rejected.
  */
 public final class StoredEnum {
 

@@ -1,5 +1,6 @@
 /**
- * Projects and the working groups that carry them out. A project passes gates, which assess it and release its money.
+ * An initiative's projects and the working groups that carry them out. Each stage of a project ends in a gate: a review
+ * that decides whether the project continues and releases the money for the next stage.
  */
 @ApplicationModule(
         allowedDependencies = {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
 
-/** A new holiday changes the deadlines that are calculated afterwards, and none that people were already given. */
+/** Checks that a new holiday affects deadlines calculated afterwards, but not those that were already set. */
 @HitoTest
 class StoredDeadlinesTest {
 

@@ -19,9 +19,9 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Prefills an annual plan. A plan that the council sent back starts from its last version, and the first plan from the
- * schedule of phase IV. Later plans start with the unfinished actions and one action for each sustainability factor rated as
- * weak (Q15).
+ * Prefills an initiative's annual plan. A plan that the council sent back starts from its last version, and the first
+ * plan from the schedule drawn up when the initiative was created. Later plans start with the unfinished actions and
+ * one action for each {@link SustainabilityFactor} that was rated as weak.
  */
 @Component
 public class PlanDraft {

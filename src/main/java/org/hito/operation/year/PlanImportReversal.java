@@ -24,8 +24,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /**
- * Removes the annual plans of an annulled import, unless they have been used since. If a plan replaced that of an open
- * year, the planning of that year starts again.
+ * Removes the annual plans that an import created when that import is undone, unless they have been changed or used
+ * since. If an imported plan replaced that of an open year, the planning of that year starts again.
  */
 @Component
 class PlanImportReversal implements ImportReversal {

@@ -2,5 +2,5 @@ package org.hito.operation.year;
 
 import org.hito.operation.plan.YearAction;
 
-/** An action in a year's plan, as the subject of commands. */
+/** Pairs an action of an annual plan with its operating year, for the commands that work on that action. */
 public record PlannedAction(OperatingYear year, YearAction action) {}

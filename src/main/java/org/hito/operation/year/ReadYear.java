@@ -18,7 +18,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 
-/** Assembles the view of a year from its plan, submitted forms and measurements, for anyone who sees the initiative. */
+/**
+ * Builds the {@link YearView} of an initiative's operating year from its plan, submitted forms and measurements.
+ * Confidential details are included only for the initiative's team and auditors.
+ */
 @Component
 public class ReadYear {
 

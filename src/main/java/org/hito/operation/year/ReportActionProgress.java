@@ -24,7 +24,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** The director or the professional reports the progress of an action. A delay can move the actions that wait for it. */
+/**
+ * The command with which an initiative's team reports the progress of an action in the annual plan. A new end date can
+ * also move the actions that depend on it.
+ */
 @CommandRoute(
         name = ReportActionProgress.NAME,
         summary = "Report the progress of an action, and optionally move its end",

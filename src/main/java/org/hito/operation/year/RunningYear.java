@@ -4,7 +4,7 @@ import java.time.LocalDate;
 import java.util.List;
 import org.hito.operation.plan.YearAction;
 
-/** The year of an initiative that is not closed, with the actions of its plan. */
+/** An initiative's current operating year (the one not yet closed), with the actions of its annual plan. */
 public record RunningYear(OperatingYear year, List<YearAction> actions) {
 
     public long done() {

@@ -14,7 +14,7 @@ import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Loads the running years of several initiatives at once. The caller checks who may read them. */
+/** Loads the current operating year of several initiatives at once. The caller checks who may read them. */
 @Component
 public class RunningYears {
 

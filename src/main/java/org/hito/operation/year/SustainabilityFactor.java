@@ -1,6 +1,6 @@
 package org.hito.operation.year;
 
-/** The factors that sustain an initiative (Q15). */
+/** The factors that keep an initiative going, such as trust and political will. They are rated each year. */
 public enum SustainabilityFactor {
     TRUST,
     SERVICES,

@@ -19,8 +19,8 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Loads an initiative's operating years for anyone who sees it. Its council and advisers can read a plan as soon as it
- * exists. A member with a conflict of interest cannot read the content that it concerns.
+ * Loads an initiative's operating years and checks that the current user may read them. Its council and advisers can
+ * read an annual plan as soon as it exists, except for members who have a conflict of interest with its content.
  */
 @Component
 public class VisibleYears {

@@ -7,7 +7,7 @@ import org.hito.command.None;
 import org.hito.platform.Permission;
 import org.springframework.http.HttpStatus;
 
-/** Withdraws the address at which an action's owner reports progress. */
+/** Disables the secret link at which the owner of an annual plan's action reports progress without signing in. */
 @CommandRoute(
         name = "withdraw-action-link",
         summary = "Withdraw the link of an action's owner",

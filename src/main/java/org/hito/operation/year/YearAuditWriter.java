@@ -4,7 +4,9 @@ import java.util.Objects;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditStream;
 
-/** Builds the audit entries of a year. They go into its initiative's stream and name the year. */
+/**
+ * Builds the audit entries about an operating year. They carry the year's number and go to its initiative's audit log.
+ */
 final class YearAuditWriter {
 
     private YearAuditWriter() {}

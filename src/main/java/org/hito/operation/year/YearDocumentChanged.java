@@ -2,7 +2,9 @@ package org.hito.operation.year;
 
 import org.hito.document.FileChangedException;
 
-/** Thrown if a frozen plan or report is missing or no longer matches what a body was given. */
+/**
+ * Thrown if the stored copy of an annual plan or report that a council received is missing or can no longer be parsed.
+ */
 class YearDocumentChanged extends FileChangedException {
 
     private YearDocumentChanged(String code, String name) {

@@ -26,8 +26,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /**
- * Declares the frozen annual plans and reports that were given to councils and advisers. The audit entry of the submission
- * contains their hash.
+ * Declares the retention and the tamper check of the annual plans and reports that were submitted to councils and
+ * advisers. Each stored copy is compared with the hash in the audit entry of its submission.
  */
 @Component
 class YearDocumentRecords implements RecordDeclaration {

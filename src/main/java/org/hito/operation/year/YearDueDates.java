@@ -7,7 +7,10 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.WorkingDays;
 import org.springframework.stereotype.Component;
 
-/** Calculates the due dates of a year's tasks, in working days. The periods are Hito's own choice; the method gives none. */
+/**
+ * Calculates when the planning and reporting tasks of an operating year are due, in working days. The numbers of days
+ * are Hito's own choice, because the cluster methodology that it implements gives none.
+ */
 @Component
 public class YearDueDates {
 

@@ -17,7 +17,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** The team's commands on a year: plan it, report each period, and close it after the council's decision. */
+/**
+ * Takes an initiative through an operating year: stores the annual plan, records each progress report, and closes the
+ * year after the council's decision.
+ */
 @Component
 public class YearLifecycle {
 

@@ -29,7 +29,10 @@ import org.hito.council.item.ItemVisibilitySql;
 import org.hito.platform.Ids;
 import org.springframework.stereotype.Component;
 
-/** Declares the record types of an initiative's operating years and the actions in their plans. */
+/**
+ * Declares how operating years and the actions of their annual plans are audited, checked for tampering, searched and
+ * exported.
+ */
 @Component
 public class YearRecords implements RecordDeclaration {
 

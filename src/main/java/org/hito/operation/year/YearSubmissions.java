@@ -74,7 +74,7 @@ public class YearSubmissions {
         this.waivers = waivers;
     }
 
-    /** Consults the advisers on the plan (Q31). Returns the consultation's id, or empty if there is nobody to consult. */
+    /** Consults the advisers on the plan. Returns the consultation's id, or empty if there is nobody to consult. */
     @Transactional(propagation = Propagation.MANDATORY)
     public Optional<UUID> consultAdvisers(UUID id) {
         OperatingYear year = operatingYearRepository.get(id);

@@ -1,4 +1,7 @@
-/** Operating years: their plans, approval, reports and closure, and the frozen documents that bodies received. */
+/**
+ * An initiative's operating years: the annual plan, its approval, progress reports and closure, and the unchangeable
+ * copies of the plans and reports that councils received.
+ */
 @NamedInterface("year")
 @NullMarked
 package org.hito.operation.year;

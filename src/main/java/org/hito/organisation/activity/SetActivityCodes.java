@@ -23,7 +23,10 @@ import org.hito.workflow.task.FormPrefill;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.JsonNodeFactory;
 
-/** Replaces an organisation's codes. It is a command of its own, so that clients that replace the other data do not erase them. */
+/**
+ * Replaces an organisation's economic activity codes (CIIU, Colombia's ISIC). It is a separate command, so that API
+ * clients that replace the organisation's other data do not erase the codes.
+ */
 @CommandRoute(
         name = "set-activity-codes",
         summary = "Set the CIIU codes of an organisation",

@@ -1,6 +1,6 @@
 package org.hito.organisation.contact;
 
-/** How the consent was obtained. */
+/** How a contact person's consent to the use of their personal data was obtained. */
 public enum ConsentWay {
     IN_WRITING,
     BY_MAIL,

@@ -12,7 +12,9 @@ import org.hito.organisation.register.Organisation;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 
-/** Erases the people whom a form named before Hito asked for consent. */
+/**
+ * Erases an organisation's legacy contact persons: those entered in forms before Hito recorded data protection consent.
+ */
 @CommandRoute(
         name = "erase-earlier-contacts",
         summary = "Erase the people whom forms named before consent was collected",
@@ -22,7 +24,7 @@ import org.hito.platform.StateConflict;
 @Irreversible("confirm.erase")
 public class EraseEarlierContacts implements ButtonCommand<Organisation, EraseEarlierContacts.Earlier> {
 
-    /** The people of this kind that an organisation still has. */
+    /** The contact persons without a recorded consent that an organisation still has. */
     public record Earlier(List<String> items) {}
 
     private final Contacts contacts;

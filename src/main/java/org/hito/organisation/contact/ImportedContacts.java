@@ -27,7 +27,10 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.node.JsonNodeFactory;
 
-/** Records the people of an imported list as contacts, and annuls them with their import. */
+/**
+ * Records the people in an imported spreadsheet as contacts of their organisations, and annuls those contacts if the
+ * import is undone.
+ */
 @Component
 public class ImportedContacts implements ImportReversal {
 

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 
 /**
- * Gives a firm's contact an account that shows only the firm's own data. The link is sent by mail. If mail is off, the
- * hand-written page shows it once instead.
+ * Gives a firm's contact person an account that shows only the firm's own data. The link for setting a password is sent
+ * by mail. If mail is off, the page shows the link once instead.
  */
 @CommandRoute(
         name = "invite-contact",

@@ -13,7 +13,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Removes an organisation from an initiative's participants when it was there only for a mistaken pledge. */
+/**
+ * Removes an organisation from an initiative's participants if it was listed only because of a pledged contribution
+ * that was entered by mistake.
+ */
 @Component
 public class FormerContributors {
 

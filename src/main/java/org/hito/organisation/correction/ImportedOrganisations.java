@@ -23,7 +23,10 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Undoes what imports did in the register, in batches: new organisations are annulled, and replaced values return. */
+/**
+ * Tracks and undoes an import's changes to the directory of organisations. Undoing works in batches: it annuls the
+ * organisations that the import created and restores the values that it replaced.
+ */
 @Component
 public class ImportedOrganisations implements ImportReversal {
 

@@ -28,7 +28,10 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Corrects an organisation in the register's form, and annuls one on which no other record depends. */
+/**
+ * Corrects or annuls an organisation that was entered by mistake. It can be annulled only if no other record depends on
+ * it.
+ */
 @Component
 class OrganisationCorrections implements Correctable<OrganisationCorrections.Entry> {
 

@@ -4,7 +4,10 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.annulment.DependentRecords.Dependent;
 
-/** Finds the records of another module that depend on an organisation without a foreign key, such as frozen dossiers. */
+/**
+ * Lets another module report records that refer to an organisation without a foreign key, such as documents submitted
+ * to a council. Such records prevent the organisation's annulment.
+ */
 public interface OrganisationUses {
 
     /** An SQL condition that the JSON text in the column {@code content} has one of the {@code :terms} as a value. */

@@ -23,9 +23,9 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Decides whether a firm that a form or import names may participate in an initiative. Every caller uses the same
- * eligibility table, and the same rule that a firm in two initiatives declares a primary one. It never fails the caller: a
- * firm that is not admitted stays in the initiative's register with the reasons.
+ * Decides whether a firm entered in a form or import may participate in an initiative. All callers share one
+ * eligibility decision table, and the rule that a firm in two initiatives declares a primary one. A rejection throws no
+ * exception: the firm stays listed in the initiative with the reasons.
  */
 @Component
 class Admission {

@@ -10,7 +10,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** SQL access to the enrolments that arose from a form naming the firm, rather than from a proposal. */
+/**
+ * SQL access for checking firms' eligibility. It mainly handles the enrolments created automatically when a firm is
+ * entered in one of an initiative's forms, rather than proposed to the director.
+ */
 @Component
 class AdmissionTable {
 

@@ -16,8 +16,8 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Records the director's decision on an enrolment. An admitted firm is added to the initiative's participants with its chain
- * link.
+ * Records the director's decision to admit a proposed firm to an initiative or to decline it. An admitted firm is added
+ * to the participants, with its place in the value chain.
  */
 @Component
 public class DecideEnrolment {

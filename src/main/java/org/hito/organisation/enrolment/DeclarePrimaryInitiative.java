@@ -8,7 +8,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Records which initiative is the primary one of a firm that participates in two (Q38). */
+/** Records the primary initiative of a firm that participates in two initiatives. */
 @Component
 public class DeclarePrimaryInitiative {
 

@@ -11,8 +11,8 @@ import org.hito.workflow.engine.Decisions.Evaluation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The inputs and results of the decision table for a firm's eligibility (Q33), which a region may change. Each matching row
- * is a reason against the firm.
+ * Builds the inputs and reads the results of the DMN table that decides whether a firm may join an initiative. A region
+ * may change that table. Each matching row is a reason against the firm.
  */
 public final class Eligibility {
 
@@ -21,7 +21,7 @@ public final class Eligibility {
     static final String IN_REGION = "inRegion";
     static final String OUTSIDE_REGION = "OUTSIDE_REGION";
 
-    /** The maximum number of initiatives in which a firm may participate (Q38). */
+    /** The maximum number of initiatives in which a firm may participate. */
     static final int MOST_INITIATIVES = 2;
 
     private Eligibility() {}
@@ -39,7 +39,7 @@ public final class Eligibility {
         return inputs;
     }
 
-    /** The firm is in another initiative and has not declared its primary one (Q38). */
+    /** The firm is in another initiative and has not declared its primary one. */
     static final String NO_IDENTITY = "NO_IDENTITY";
 
     /** The reasons that mean missing data rather than ineligibility. An unticked box counts as unknown. */

@@ -12,8 +12,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * At startup, checks firms that joined before forms applied the eligibility rules, once. A firm that fails keeps
- * participating until the director decides.
+ * Checks at startup the eligibility of firms that an earlier version of Hito added to initiatives unchecked. Each is
+ * checked once. A firm that fails keeps participating until the director decides.
  */
 @Component
 class EligibilityBackfill {

@@ -6,7 +6,7 @@ import org.hito.workflow.engine.Decisions;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** The eligibility table together with the region that it reads. */
+/** Loads the current rules for whether a firm may join an initiative: the DMN table and the region's municipalities. */
 @Component
 class EligibilityRules {
 

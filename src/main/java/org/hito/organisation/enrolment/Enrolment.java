@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param firm its name in the directory
  * @param reasons the codes of the rules that it fails, see {@link Eligibility}
  * @param decisionTable the decision and version that gave them
- * @param primaryInitiative the primary initiative of a firm that is in two (Q38)
+ * @param primaryInitiative the primary initiative of a firm that participates in two initiatives
  * @param fit how its activity fits both value chains
  * @param grounds why it was declined or dropped
  */

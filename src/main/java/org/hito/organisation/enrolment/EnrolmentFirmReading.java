@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /**
- * Reads the firm of each decided enrolment from the audit log, for the tamper check. Such an enrolment's row must never
- * disappear, with two exceptions: a rejection by the eligibility rules is replaced by the next result, and the enrolment of
- * a firm named by mistake is deleted with that firm.
+ * Reads from the audit log which firm each decided enrolment belongs to, so that the tamper check can detect a changed
+ * or deleted row. Two deletions are legitimate: a rejection by the eligibility rules is replaced by the next result,
+ * and the enrolment of a firm entered by mistake is deleted with that firm.
  */
 final class EnrolmentFirmReading implements Reading {
 

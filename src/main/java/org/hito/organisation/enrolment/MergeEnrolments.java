@@ -14,7 +14,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Reconciles enrolments when duplicate firms are merged. A firm participates once per initiative, and in at most two (Q38). */
+/**
+ * Reconciles enrolments when duplicate firms are merged. A firm is enrolled at most once in an initiative, and in at
+ * most two initiatives.
+ */
 @Component
 public class MergeEnrolments {
 

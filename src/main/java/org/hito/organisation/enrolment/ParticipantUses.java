@@ -4,7 +4,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 
-/** Finds the participants on which other records of their initiative depend. */
+/**
+ * Finds the imported participants that must stay when their import is undone, because other records of their initiative
+ * depend on them.
+ */
 public interface ParticipantUses {
 
     /**

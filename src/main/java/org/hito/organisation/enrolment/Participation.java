@@ -22,9 +22,9 @@ import org.springframework.stereotype.Component;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Checks whether a firm may use what an initiative offers its participants: free services, networks, anchor firms and export
- * support. Missing data exclude a firm just as a failed rule does. A firm that was never named is checked against the same
- * rules: if it passes, it may get a free service without becoming a participant.
+ * Checks whether a firm may use what an initiative offers its participants: free services, networks, anchor firms and
+ * export support. Missing data exclude a firm just as a failed eligibility rule does. A firm without an enrolment is
+ * checked against the same rules: if it passes, it may get a free service without becoming a participant.
  */
 @Component
 public class Participation {

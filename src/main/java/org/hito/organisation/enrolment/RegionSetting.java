@@ -8,7 +8,10 @@ import org.hito.workflow.engine.Decisions;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
-/** The community's region, which the eligibility table reads as {@code inRegion}. */
+/**
+ * The setting that lists the municipalities whose firms may join an initiative. The eligibility decision table receives
+ * the result as its input {@code inRegion}.
+ */
 @Component
 @Order(8)
 public class RegionSetting implements CommunitySetting {

@@ -32,8 +32,8 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Proposes a firm of the register for an initiative. The id of the request is the business key of the process {@code
- * firm-enrolment}.
+ * Proposes a registered firm as a participant of an initiative, and starts the process {@code firm-enrolment} with the
+ * enrolment's id as its business key.
  */
 @CommandRoute(
         name = "request-enrolment",

@@ -1,6 +1,7 @@
 /**
- * The enrolment of firms in an initiative: proposal, the region's eligibility rules, the director's decision, and the
- * primary identity of a firm that is in two (Q33, Q38). This package owns the model {@code firm-enrolment} and its table.
+ * The enrolment of firms in an initiative: the proposal, the region's eligibility rules, the director's decision, and
+ * the choice of a primary initiative by a firm that joins two. This package owns the process model
+ * {@code firm-enrolment} and its table.
  */
 @NamedInterface("enrolment")
 @NullMarked

@@ -17,7 +17,10 @@ import org.hito.organisation.register.Organisations;
 import org.hito.platform.Ids;
 import org.hito.platform.Permission;
 
-/** Merges another organisation into this one. The page is hand-written, because it compares the two side by side. */
+/**
+ * The command that merges a duplicate organisation into the one in the URL. It has a custom page instead of a generated
+ * one, to compare the two side by side.
+ */
 @CommandRoute(
         name = "merge-actors",
         summary = "Merge another organisation into this one; the other remains as a record that points here",

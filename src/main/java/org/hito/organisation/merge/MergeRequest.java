@@ -9,12 +9,12 @@ import org.hito.command.ExtraKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The request to merge another organisation into the one in the path.
+ * The request to merge a duplicate organisation into the one in the URL.
  *
  * @param other the organisation that is merged away
- * @param take the keys of the form {@code register-actor} whose values are taken from it; values that only it has are always
- *     taken
- * @param primaryInitiative required if together they participate in two initiatives and declared no primary one (Q38)
+ * @param take the fields whose values are taken from the other organisation, as keys of the form
+ *     {@code register-actor}; values that only it has are always taken
+ * @param primaryInitiative required if together they participate in two initiatives and declared no primary one
  * @param others unknown keys
  */
 @Schema(name = "SentMerge")

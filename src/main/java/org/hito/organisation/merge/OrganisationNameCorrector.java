@@ -15,9 +15,9 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Corrects an organisation's name that a form gave wrongly. If only that form knows the organisation, it is renamed and
- * keeps its commitments and contributions. Otherwise another organisation was meant, and this one leaves the initiative
- * unless other records keep it there.
+ * Handles the correction of an organisation's name in one of an initiative's forms. An organisation known only from
+ * that form is renamed and keeps its commitments and contributions. Otherwise a different organisation was meant, and
+ * the wrong one is removed from the initiative unless other records there refer to it.
  */
 @Component
 public class OrganisationNameCorrector {

@@ -6,7 +6,10 @@ import org.hito.organisation.register.ServiceHistory;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Checks whether other records keep an organisation in an initiative when no form names it, and removes it otherwise. */
+/**
+ * Removes an organisation from an initiative's participants. Callers can first check whether it has records there, such
+ * as contributions, that require it to stay.
+ */
 @Component
 public class ParticipantRemoval {
 

@@ -10,7 +10,7 @@ import org.hito.platform.PageOf;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one reader may know about an organisation.
+ * The content of an organisation's page, limited to what the current user may see: a summary and a timeline.
  *
  * @param sections in the order of their topics
  * @param summary short phrases by kind; a list is empty if there are no records

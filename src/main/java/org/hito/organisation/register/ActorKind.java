@@ -1,6 +1,6 @@
 package org.hito.organisation.register;
 
-/** The type of an organisation (Q2, Q6). */
+/** The type of an organisation, such as a firm, a public body or an academic institution. */
 public enum ActorKind {
     FIRM(KindGroup.FIRMS),
     PUBLIC_NATIONAL(KindGroup.PUBLIC),

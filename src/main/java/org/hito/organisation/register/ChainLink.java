@@ -1,6 +1,6 @@
 package org.hito.organisation.register;
 
-/** A firm's place in the cluster's value chain (Q33). */
+/** A firm's place in the cluster's value chain. */
 public enum ChainLink {
     FINAL_GOODS,
     RAW_MATERIAL,

@@ -7,8 +7,8 @@ import org.hito.platform.NameNormaliser;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An organisation in an initiative's register. Names that differ only in case, accents, spaces or punctuation are the same
- * participant.
+ * An organisation that is listed as a participant of an initiative. Names that differ only in case, accents, spaces or
+ * punctuation are the same participant.
  *
  * @param kind null until a form gives it
  */

@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 import org.jspecify.annotations.Nullable;
 
-/** What a participant has committed to, and who signed for it. */
+/** What an organisation has promised to give an initiative, such as time or money, and who signed for it. */
 public record Commitment(
         String actor,
         CommitmentKind kind,

@@ -1,6 +1,6 @@
 package org.hito.organisation.register;
 
-/** What a participant commits (Q35). */
+/** The kinds of support that an organisation can promise an initiative. */
 public enum CommitmentKind {
     TIME,
     ACTIVE_PART,

@@ -1,6 +1,6 @@
 package org.hito.organisation.register;
 
-/** Size of a firm; any may take part (Q33). */
+/** The size of a firm. Firms of any size may join an initiative. */
 public enum FirmSize {
     LARGE,
     MEDIUM,

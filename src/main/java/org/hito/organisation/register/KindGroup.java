@@ -2,7 +2,7 @@ package org.hito.organisation.register;
 
 import java.util.List;
 
-/** The sectors into which organisation types are grouped, such as firms, public bodies and academia (Q2, Q6). */
+/** The sectors into which organisation types are grouped, such as firms, public bodies and academia. */
 public enum KindGroup {
     FIRMS,
     PUBLIC,
@@ -11,6 +11,6 @@ public enum KindGroup {
     MEDIA,
     FINANCE;
 
-    /** Those that an initiative must bring together (Q2). */
+    /** The sectors that an initiative must bring together. */
     public static final List<KindGroup> REQUIRED = List.of(FIRMS, PUBLIC, ACADEMIA, SUPPORT);
 }

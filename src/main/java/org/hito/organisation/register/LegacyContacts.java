@@ -7,8 +7,8 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * The people whom the phase I form named before Hito recorded consent (Ley 1581/2012). They stay readable until they are
- * erased. The contact package checks who may read or erase them.
+ * Reads and erases the contact persons entered in an initiative's forms before Hito recorded data protection consent
+ * (Ley 1581/2012). They stay readable until they are erased. The contact package checks who may read or erase them.
  */
 @Component
 public class LegacyContacts {

@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * An organisation in the community's directory. Unknown values are null.
  *
- * @param chainLinks a firm's places in the value chain (Q33)
- * @param anchor whether it is an anchor firm, a large firm that helps small ones grow (Q34)
- * @param constituted whether it is legally constituted, which a firm must be to participate (Q33)
+ * @param chainLinks a firm's places in the value chain
+ * @param anchor whether it is an anchor firm, a large firm that helps small ones grow
+ * @param constituted whether it is legally constituted, which a firm must be to participate
  */
 public record Organisation(
         UUID id,

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The data that a form gives about an organisation. A null value leaves the register unchanged.
  *
- * @param anchor whether it is an anchor firm, a large firm that helps small ones grow (Q34)
+ * @param anchor whether it is an anchor firm, a large firm that helps small ones grow
  */
 public record OrganisationFacts(
         String name,

@@ -6,7 +6,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Checks that an initiative includes firms, public bodies, academia and support institutions (Q2). A gap blocks nothing. */
+/**
+ * Checks that an initiative's participants include firms, public bodies, academia and support institutions. A missing
+ * group is reported but blocks nothing.
+ */
 public final class ParticipantKindsPolicy {
 
     /**

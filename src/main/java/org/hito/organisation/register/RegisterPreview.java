@@ -10,7 +10,10 @@ import org.hito.platform.NameNormaliser;
 import org.hito.platform.TaxId;
 import org.springframework.stereotype.Component;
 
-/** Works out what the register would hold after {@link ParticipantRegister#register}, with a fixed number of queries and no changes. */
+/**
+ * Previews the organisations that {@link ParticipantRegister#register} would store for a form's rows. It changes
+ * nothing and runs a fixed number of queries.
+ */
 @Component
 public class RegisterPreview {
 

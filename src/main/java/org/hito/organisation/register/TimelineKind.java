@@ -1,6 +1,6 @@
 package org.hito.organisation.register;
 
-/** The filters of a firm's timeline. */
+/** The categories by which the timeline on a firm's page can be filtered. */
 public enum TimelineKind {
     INTERACTIONS("message-circle"),
     NEEDS("help-circle"),

@@ -14,7 +14,10 @@ import org.hito.spreadsheet.mapping.ColumnChoice;
 import org.hito.spreadsheet.table.Sheet;
 import org.jspecify.annotations.Nullable;
 
-/** Proposes the field of each column in a list of organisations, and finds the fields that several columns could hold. */
+/**
+ * Guesses which field each column of an uploaded spreadsheet of organisations holds, from its heading and sample
+ * values. It also lists the fields for which several columns are candidates.
+ */
 final class ColumnProposal {
 
     private static final int SAMPLE = 200;

@@ -40,8 +40,9 @@ import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.StringUtils;
 
 /**
- * Imports all valid lines of an uploaded file with their enrolments, activity codes and contacts, or nothing. It manages
- * its own transaction, because conflicts that it finds are stored although the command fails.
+ * Imports all valid rows of an uploaded spreadsheet of organisations, with their enrolments, activity codes and
+ * contacts, or none of them. It manages its own transaction, so that the conflicts it finds are stored even though the
+ * command fails.
  */
 @CommandRoute(
         name = "confirm-import",

@@ -21,7 +21,10 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Reads the person in each row, and validates them with the form that records a contact. */
+/**
+ * Reads the contact person in each row of an uploaded spreadsheet of organisations, and validates them with the rules
+ * of the contact form.
+ */
 final class ContactCells {
 
     /**

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Matches a file's lines to registered organisations: by tax id, or by name if either has no tax id. Of several lines about
- * one organisation, the first counts.
+ * Finds the rows of an uploaded spreadsheet that would change an already registered organisation. Rows are matched by
+ * tax id, or by name if either side has none. Of several rows about one organisation, the first counts.
  */
 @Component
 class CorrectionFinder {

@@ -18,7 +18,10 @@ import org.hito.platform.TaxId;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.function.SingletonSupplier;
 
-/** Finds the valid lines that repeat the register or an earlier line. One instance is given all batches of one file. */
+/**
+ * Marks the rows of an uploaded spreadsheet that duplicate or resemble a registered organisation or an earlier row. One
+ * instance handles all batches of one file.
+ */
 final class DuplicateLineFinder {
 
     private final OrganisationBatches register;

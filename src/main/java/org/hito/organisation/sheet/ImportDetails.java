@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSourceResolvable;
 import org.springframework.stereotype.Component;
 
-/** Shows and applies the activity codes and the contacts of an uploaded list. */
+/** Previews and imports the economic activity codes and contact persons in an uploaded spreadsheet of organisations. */
 @Component
 public class ImportDetails {
 

@@ -21,7 +21,7 @@ import org.hito.platform.BadInput;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Shows and applies the enrolment of an uploaded list in an initiative. */
+/** Previews which organisations of an uploaded spreadsheet would join the chosen initiative, and enrols them. */
 @Component
 public class ImportEnrolment {
 

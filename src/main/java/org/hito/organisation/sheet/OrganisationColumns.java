@@ -14,7 +14,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
 
-/** Finds the columns that identify organisations, for every importer whose rows name them. Its keys are those of {@link Column}. */
+/**
+ * Finds the spreadsheet columns that describe an organisation, such as its name and tax id, for every import whose rows
+ * refer to organisations. The field keys are the names of {@link Column} and {@link DetailColumn} constants.
+ */
 @Component
 public class OrganisationColumns {
 

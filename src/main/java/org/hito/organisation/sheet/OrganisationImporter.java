@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
 
-/** Connects the register of organisations to the common import flow. The scope is an initiative that they join. */
+/**
+ * Plugs the import of organisations into the shared steps for spreadsheets: upload, column mapping and preview. The
+ * optional {@code scope} is the id of an initiative that the organisations will join.
+ */
 @Component
 public class OrganisationImporter implements Importer {
 

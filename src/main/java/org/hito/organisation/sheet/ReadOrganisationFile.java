@@ -29,7 +29,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Validates the rows of an upload and stores them as a preview, in batches. The register does not change. */
+/**
+ * Validates the rows of an uploaded spreadsheet of organisations and stores them as a preview, in batches. No
+ * organisation is registered or changed yet.
+ */
 @Component
 class ReadOrganisationFile {
 

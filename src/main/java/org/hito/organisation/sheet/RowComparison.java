@@ -12,7 +12,10 @@ import org.hito.platform.NameNormaliser;
 import org.hito.spreadsheet.table.Sheet;
 import org.jspecify.annotations.Nullable;
 
-/** Validates the rows of one file and compares them with the register and with each other, a batch at a time. */
+/**
+ * Validates the rows of an uploaded spreadsheet of organisations, and compares them with the registered organisations
+ * and with each other, a batch at a time.
+ */
 final class RowComparison {
 
     /**

@@ -5,9 +5,9 @@ import java.util.Optional;
 import org.hito.spreadsheet.table.IgnoredPart;
 
 /**
- * A row or sheet that was not read, as the REST API lists it.
+ * A row or sheet that an import ignored, such as a title or a total, as the REST API lists it.
  *
- * @param kind the nearest of the three released kinds
+ * @param kind the nearest of the three values that the API's published enum has
  * @param reason the exact kind, which is also the code of its warning
  */
 @Schema(name = "LeftOut")

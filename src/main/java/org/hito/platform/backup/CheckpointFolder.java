@@ -14,7 +14,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.hito.platform.DirectTableAccess;
 
-/** The signed checkpoints and their key, as a backup finds them in the data folder at one moment. */
+/**
+ * Lists, for a backup, the files of the audit log's signed checkpoints and their signing key. It also checks that they
+ * are the checkpoints that the database has recorded.
+ */
 @DirectTableAccess("A backup checks its checkpoints before the audit module is running.")
 record CheckpointFolder(Path folder, List<Path> files) {
 

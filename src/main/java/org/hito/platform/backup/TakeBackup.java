@@ -32,8 +32,9 @@ import org.springframework.util.unit.DataSize;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Writes a backup while the application is in use. It lists the checkpoints and then reads all rows from one later snapshot,
- * so the backup contains everything that the checkpoints cover. No checkpoint can be added between the two steps.
+ * Writes a backup while the application is in use. It lists the audit log's signed checkpoints and then reads all rows
+ * from one later snapshot, so the backup contains everything that the checkpoints cover. No checkpoint can be added
+ * between the two steps.
  */
 @DirectTableAccess("A backup copies every table.")
 public final class TakeBackup {

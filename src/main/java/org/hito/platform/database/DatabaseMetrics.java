@@ -12,7 +12,10 @@ import org.springframework.core.annotation.Order;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Metrics of the database, the connection pool and the disk. Runs first, so that other modules do not wait for a lost database. */
+/**
+ * Publishes metrics of the database, the connection pool and the disk. It runs before the other metrics and detects an
+ * outage, so that their queries do not wait for an unreachable database.
+ */
 @Component
 @Order(Ordered.HIGHEST_PRECEDENCE)
 class DatabaseMetrics implements MeterBinder {

@@ -13,8 +13,8 @@ import org.hito.platform.startup.StartupRefused;
 import org.springframework.core.env.Environment;
 
 /**
- * Replaces the configured database and its checkpoints while Hito is not running. For the embedded database it creates a new
- * server and moves the old data aside. An external database must be empty.
+ * Replaces the configured database and the audit log's checkpoint files with a backup's, while Hito is not running. For
+ * the embedded database it creates a new server and moves the old data aside. An external database must be empty.
  */
 public final class ReplaceDatabase {
 

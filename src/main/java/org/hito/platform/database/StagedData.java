@@ -8,9 +8,9 @@ import java.util.List;
 import org.springframework.util.FileSystemUtils;
 
 /**
- * Replaces the database files and checkpoints atomically. The new data are built in a staging folder; when they are
- * complete, the old data are moved away and the new data moved in. A crash before the swap leaves the old data, and a crash
- * during it is completed at the next start.
+ * Replaces the database files and the audit log's checkpoint files atomically. The new data are built in a staging
+ * folder; when they are complete, the old data are moved away and the new data moved in. A crash before the swap leaves
+ * the old data, and a swap interrupted by a crash is completed at the next start.
  */
 final class StagedData {
 

@@ -22,7 +22,10 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The parameters, files and body of a request, regardless of JSON formatting and multipart boundaries. */
+/**
+ * Computes a fingerprint of a request's parameters, files and body, to tell a retry from a different request with the
+ * same idempotency key. JSON formatting and multipart boundaries do not affect it.
+ */
 final class RequestContent {
 
     private static final Set<String> TRANSPORT_FIELDS = Set.of("_csrf", Idempotency.FIELD);

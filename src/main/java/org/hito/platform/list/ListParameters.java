@@ -10,7 +10,9 @@ import org.hito.platform.web.AsOfPaths;
 import org.hito.platform.web.RequestPaths;
 import org.springframework.web.util.UriComponentsBuilder;
 
-/** The state of one list in the URL of the current request. */
+/**
+ * Reads a list's sort order, filters and page from the URL of the current request, and builds URLs that change them.
+ */
 final class ListParameters {
 
     static final String SORT = "sort";

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The count and the totals of all rows that match.
+ * The row count and column totals of a list, over all rows that match its filters.
  *
  * @param complete false if there are more rows than {@code count}. There are no totals then
  * @param totals by column name and currency; the currency of a plain number is an empty string

@@ -17,7 +17,10 @@ import org.hito.platform.web.LenientRoutes;
 import org.springdoc.core.customizers.GlobalOpenApiCustomizer;
 import org.springframework.stereotype.Component;
 
-/** Describes the header and the warnings of {@link LenientRoutes} in the OpenAPI document. */
+/**
+ * Adds to the OpenAPI document the response header and the warnings with which older endpoints ({@link LenientRoutes})
+ * report query parameters that they ignored.
+ */
 @Component
 class IgnoredParameterDescription implements GlobalOpenApiCustomizer {
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Remembers the record class behind each named schema. */
+/** Remembers which Java record each named schema of the OpenAPI document was generated from. */
 @Component
 class SchemaClasses implements ModelConverter {
 

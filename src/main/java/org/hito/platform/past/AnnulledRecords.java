@@ -2,7 +2,10 @@ package org.hito.platform.past;
 
 import java.util.UUID;
 
-/** Identifies records whose rows were deleted by an annulment. They no longer exist, but their earlier versions can be read. */
+/**
+ * Identifies records that were deleted because they had been entered by mistake (annulled). Their earlier versions can
+ * still be read as of a past date.
+ */
 public interface AnnulledRecords {
 
     /** Whether a record with this id was annulled, and the current user may read it. */

@@ -5,7 +5,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 
-/** A scheduler that interrupts its jobs at shutdown, after the web server has stopped and before the last checkpoint is signed. */
+/**
+ * A scheduler that interrupts its jobs at shutdown, after the web server has stopped and before the audit log's final
+ * checkpoint is signed.
+ */
 final class JobPool extends ThreadPoolTaskScheduler {
 
     private static final long serialVersionUID = 1;

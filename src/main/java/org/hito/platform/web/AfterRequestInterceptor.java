@@ -15,8 +15,8 @@ import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /**
- * Writes the audit entries that were deferred to the end of a request: rejections that a page showed itself, and entries
- * that the transaction's rollback would have removed.
+ * Writes the audit entries that were deferred to the end of a request: errors that a controller caught and showed on
+ * its own page, and entries that the transaction's rollback would have removed.
  */
 @Component
 class AfterRequestInterceptor implements HandlerInterceptor, WebMvcConfigurer {

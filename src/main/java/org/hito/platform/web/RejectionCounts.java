@@ -11,10 +11,13 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import org.hito.platform.RejectionLog.Repeats;
 
-/** Decides which rejections get an audit entry of their own, and counts the others for a summary. */
+/**
+ * Keeps rejected requests from flooding the audit log. It decides which of a user's rejections get their own entry, and
+ * counts the others for a summary entry.
+ */
 final class RejectionCounts {
 
-    /** Begins with a person's first refusal. */
+    /** Begins with a person's first rejection. */
     static final Duration WINDOW = Duration.ofMinutes(10);
 
     private static final String VARIOUS = "problem.refusals-various";
@@ -28,13 +31,13 @@ final class RejectionCounts {
             List<Object> figures,
             String origin) {
 
-        /** Figures do not distinguish refusals: the seconds to wait change with every request. */
+        /** Numbers do not distinguish rejections: the seconds to wait change with every request. */
         private Rejection withDetail(String key) {
             return new Rejection(person, problem, method, path, key, List.of(), origin);
         }
     }
 
-    /** @param first the first of the refusals that were only counted */
+    /** @param first the first of the rejections that were only counted */
     record Summary(Rejection first, Repeats repeats) {
 
         private Summary plus(Summary later) {
@@ -65,7 +68,7 @@ final class RejectionCounts {
         this.perPerson = perPerson == 0 ? Integer.MAX_VALUE : perPerson;
     }
 
-    /** Returns true if the refusal gets its own entry, and false if it was counted for a summary. */
+    /** Returns true if the rejection gets its own entry, and false if it was counted for a summary. */
     synchronized boolean admit(Rejection rejection, Instant now) {
         Window window = windows.computeIfAbsent(rejection.person(), it -> new Window(now));
         Rejection kind = rejection.withDetail(rejection.detail());

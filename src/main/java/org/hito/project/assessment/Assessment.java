@@ -4,7 +4,7 @@ import java.util.List;
 import org.hito.project.register.Gate;
 
 /**
- * The result of assessing a project when it reaches a gate.
+ * The result of assessing a project at a gate (the review that ends a stage): its score and unmet criteria.
  *
  * @param unmet keys of the mandatory criteria that are not met
  * @param score 0 to 100

@@ -13,8 +13,8 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Checks whether a screened project is within the remit of the initiative's management, and stores a scope flag for each
- * point that is not.
+ * Checks whether a proposed project is within the remit of the initiative's management, using the answers on its
+ * screening form. It stores a warning ({@link ScopeFlag}) for each violated rule, and the director's answers to them.
  */
 @Component
 public class CheckScope {

@@ -6,7 +6,10 @@ import org.hito.project.register.Gate;
 import org.hito.workflow.engine.Decisions;
 import org.hito.workflow.engine.Decisions.Evaluation;
 
-/** Calculates a project's score at a gate from its ratings and the criteria weights in the region's decision table. */
+/**
+ * Calculates a project's score at a gate (the review that ends a stage), from its ratings and the criteria weights in
+ * the region's decision table.
+ */
 public final class GateCriteria {
 
     public static final String DECISION = "gate-criteria";

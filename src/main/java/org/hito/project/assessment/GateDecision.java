@@ -10,11 +10,11 @@ import org.hito.project.register.GateRule;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stored decision on a project at a gate.
+ * A stored decision at a project's gate (the review that ends a stage): continue, pause, send back or cancel.
  *
  * @param decidedBy the director or the person who decided instead; null if a council decided
  * @param rule the rule that made this person the decider; null if a council decided, and in older decisions
- * @param item the matter put to the council, or null
+ * @param item the id of the question put to the council, or null
  * @param released the money that the decision released
  */
 public record GateDecision(

@@ -6,10 +6,13 @@ import java.util.Map;
 import org.hito.project.register.Gate;
 import org.hito.project.register.Project;
 
-/** The mandatory criteria of each gate. Any unmet criterion blocks the project. */
+/**
+ * Checks the criteria that a project must meet at each gate (the review that ends a stage). Any unmet criterion blocks
+ * the project.
+ */
 public final class MandatoryGateCriteria {
 
-    /** Every project needs a contribution from a firm (Q37). */
+    /** Every project needs a contribution from a firm. */
     static final String FIRM_CONTRIBUTION = "firmContribution";
 
     /** No lapsed condition of the council's approval freezes the money that the gate would release. */

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A warning that part of a project is outside the remit of the initiative's management.
  *
- * @param rule the rule that it cites, e.g. {@code Q30.1}
+ * @param rule the code of the violated rule, as the decision table {@code scope-of-direction} gives it
  * @param reason the constant in its message key, {@code reason.scope-of-direction.<REASON>}
  * @param answer the director's answer, or null if there is none yet
  */

@@ -6,8 +6,8 @@ import java.util.Map;
 import org.hito.workflow.engine.Decisions.Evaluation;
 
 /**
- * Prepares the inputs of the decision table that checks whether a project is within the remit of the initiative's management
- * (Q30), and converts its result to warnings ({@link ScopeFlag}).
+ * Prepares the inputs of the decision table that checks whether a project is within the remit of the initiative's
+ * management, and converts its result to warnings ({@link ScopeFlag}).
  */
 public final class ScopeRules {
 

@@ -1,4 +1,7 @@
-/** The basis of a gate decision: criteria, scope flags, assessments and earlier decisions. */
+/**
+ * The basis for deciding whether a project passes a gate (the review that ends a stage): criteria, assessments,
+ * warnings that it exceeds the initiative's remit, and earlier decisions.
+ */
 @NullMarked
 package org.hito.project.assessment;
 

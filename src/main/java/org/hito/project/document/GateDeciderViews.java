@@ -15,7 +15,10 @@ import org.hito.project.register.ProjectModels;
 import org.hito.workflow.task.TaskOperations;
 import org.springframework.stereotype.Component;
 
-/** Describes who decides at a project's gates, and which commands the current user may run now. */
+/**
+ * Builds two parts of a project's view: who decides whether it passes to the next stage, and which commands the current
+ * user may run now.
+ */
 @Component
 class GateDeciderViews {
 

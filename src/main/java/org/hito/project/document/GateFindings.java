@@ -15,7 +15,10 @@ import org.hito.project.register.Project;
 import org.hito.project.register.Projects;
 import org.springframework.stereotype.Component;
 
-/** Writes the text that a gate's decider reads: the assessment, scope flags, advisers' opinions and baselines. */
+/**
+ * Writes the briefing for the person who decides whether a project passes to its next stage: the assessment, warnings
+ * about its scope, advisers' opinions and the starting values of its indicators.
+ */
 @Component
 public class GateFindings {
 

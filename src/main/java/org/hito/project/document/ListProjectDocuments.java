@@ -19,7 +19,10 @@ import org.hito.project.register.ProjectStatus;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Lists a project's documents. Users who may see its work get all of them; others get those submitted to their body. */
+/**
+ * Lists a project's documents. Users who may see its work in progress, such as the team, get its working files too;
+ * council members and advisers get only what was submitted to them.
+ */
 @Component
 public class ListProjectDocuments {
 

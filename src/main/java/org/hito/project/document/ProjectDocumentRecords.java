@@ -19,7 +19,10 @@ import org.hito.project.register.ProjectSheets;
 import org.hito.project.register.Projects;
 import org.springframework.stereotype.Component;
 
-/** Declares the record type for project sheets, and the pages that list a project's files. */
+/**
+ * Declares the retention and tamper checks of project sheets (the frozen descriptions submitted to councils), and the
+ * pages on which a project's files are listed.
+ */
 @Component
 class ProjectDocumentRecords implements RecordDeclaration {
 

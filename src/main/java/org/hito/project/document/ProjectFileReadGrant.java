@@ -16,8 +16,8 @@ import org.hito.project.register.WorkingGroups;
 import org.springframework.stereotype.Component;
 
 /**
- * Lets members of a working group read the files of their projects, and members of a body read the files submitted to it
- * with a project.
+ * Lets members of a working group read the files of their projects, and members of a council read the files submitted
+ * to it with a project.
  */
 @Component
 class ProjectFileReadGrant implements ReadGrant {

@@ -9,7 +9,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Builds and parses the JSON content of a project sheet: the project's view and its evidence files with their hashes. */
+/**
+ * Builds and parses the JSON of a project sheet, the frozen description of a project that a council receives. It holds
+ * the project's view and its evidence files with their hashes.
+ */
 @Component
 public class ProjectSheetContent {
 

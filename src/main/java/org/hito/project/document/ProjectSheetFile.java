@@ -4,7 +4,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.UUID;
 
 /**
- * An evidence file that was submitted to a body with a project sheet.
+ * An evidence file that was submitted to a council together with a project's description.
  *
  * @param use what it was attached to, in the submitter's language
  * @param size in bytes

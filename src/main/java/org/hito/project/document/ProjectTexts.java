@@ -12,7 +12,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Provides the localised text for gate criteria, scope flags and gate decisions. */
+/** Provides the localised text for a project's reviews: criteria, warnings about its scope, and decisions. */
 @Component
 public class ProjectTexts {
 

@@ -17,7 +17,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Assesses a project against the criteria of its gate. An expired hold is ended first. */
+/**
+ * Scores a project and checks its mandatory criteria at a gate (the review that ends a stage). A project whose pause
+ * has expired is resumed first.
+ */
 @Component
 public class AssessGate {
 

@@ -20,7 +20,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Consults the advisory council on a project before its funding is decided. The answer is only an opinion (Q31). */
+/** Consults the advisory council on a project before its funding is decided. The answer is only an opinion. */
 @Component
 class ConsultAdvisersOnProject {
 

@@ -33,7 +33,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Records a decision at a project's current gate, made by a person or by a council. */
+/**
+ * Records and applies the decision of a person or council at a project's current gate (the review that ends a stage):
+ * continue, pause, send back or cancel.
+ */
 @Component
 public class DecideGate {
 
@@ -195,7 +198,7 @@ public class DecideGate {
         return outcome == GateOutcome.KILL || (outcome == GateOutcome.GO && project.gate() == Gate.G4);
     }
 
-    /** Whether the assessment found all mandatory criteria met and, at G2, a firm still contributes (Q37). */
+    /** Whether the assessment found all mandatory criteria met and, at G2, a firm still contributes. */
     private boolean mandatoryCriteriaMet(Project project) {
         return passedAssessment(project) && (project.gate() != Gate.G2 || funding.hasFirmContribution(project));
     }

@@ -8,7 +8,10 @@ import org.springframework.context.event.EventListener;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/** Reassigns open gate tasks to their current deciders every hour, and at startup because the settings may have changed. */
+/**
+ * Reassigns open project review tasks to whoever must now decide them. It runs every hour, and at startup because the
+ * settings may have changed.
+ */
 @Component
 class GateReassignmentJob {
 

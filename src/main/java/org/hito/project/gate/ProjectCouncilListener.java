@@ -25,8 +25,9 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Applies a council's decisions to the project concerned, in the transaction of the decision. Matters without a project
- * sheet are ignored.
+ * Applies a council's vote on a project to that project, in the same transaction. It also pauses the project while the
+ * vote is adjourned, and freezes its money while a condition of the approval is overdue. Votes on other subjects are
+ * ignored.
  */
 @Component
 class ProjectCouncilListener {

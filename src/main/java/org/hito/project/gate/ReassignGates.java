@@ -19,8 +19,8 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Reassigns open gate tasks to their current deciders. A setting, a seat or the director may have changed since the gate was
- * reached, and no task should wait for a person who may not decide it.
+ * Reassigns open project review (gate) tasks to whoever must now decide them. A setting, a council member or the
+ * director may have changed since the task opened, and no task should wait for a person who may not decide it.
  */
 @Component
 public class ReassignGates {

@@ -26,8 +26,8 @@ import org.hito.project.register.Projects;
 import org.hito.workflow.engine.Processes;
 
 /**
- * Returns a project to the gate at which it was cancelled, without releasing money. The person who decides that gate may do so. If the
- * council rejected the project, its chair reopens it and the council votes again.
+ * Reopens a cancelled project at the gate (stage review) that cancelled it, without releasing money. The person who
+ * decides that gate may do so. If the council rejected the project, its chair reopens it and the council votes again.
  */
 @CommandRoute(
         name = "reopen-project",

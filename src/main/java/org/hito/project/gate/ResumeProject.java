@@ -11,7 +11,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Ends a project's hold, at the director's request or because the hold has expired. */
+/** Resumes a project that is on hold, at the director's request or because the hold has expired. */
 @Component
 public class ResumeProject {
 

@@ -1,6 +1,6 @@
 /**
- * Gates decide whether a project continues. This package routes the project to its decider, records the decision and applies
- * its effects.
+ * Gates are the reviews that end each stage of a project and decide whether it continues. This package routes the
+ * project to the person or council that decides, records the decision and applies its effects.
  */
 @NullMarked
 package org.hito.project.gate;

@@ -30,7 +30,10 @@ import org.springframework.core.annotation.Order;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The director or the professional changes the theme, purpose and members of a working group. Members who leave give back their tasks. */
+/**
+ * The command with which an initiative's team changes the theme, purpose and members of a working group. Tasks claimed
+ * by members who leave are released.
+ */
 @Order(2)
 @CommandRoute(
         name = "form-working-group",

@@ -25,7 +25,7 @@ import org.springframework.http.HttpStatus;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** The director or the professional forms a working group and names its members. */
+/** The command with which an initiative's team creates a working group and chooses its members. */
 @Order(1)
 @CommandRoute(
         name = "form-working-group",

@@ -30,7 +30,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Stores a project at the stage that it has reached elsewhere. The caller checks the permission and asks the council to confirm it. */
+/**
+ * Stores an imported project at the stage that it had reached before Hito was used. The caller checks the permission
+ * and asks the council to confirm the import.
+ */
 @Component
 @Transactional(propagation = Propagation.MANDATORY)
 public class ImportedProjects {

@@ -8,7 +8,7 @@ import org.hito.project.register.Project;
 import org.hito.workflow.task.Answers;
 import org.springframework.stereotype.Component;
 
-/** Validates the payee, the purpose and the date of a project's shared expense. */
+/** Validates the payee, purpose and date of a project's expense. */
 @Component
 class ExpenseRules {
 

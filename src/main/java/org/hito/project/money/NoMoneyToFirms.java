@@ -11,7 +11,7 @@ import org.hito.workflow.task.Answers;
 import org.springframework.stereotype.Component;
 
 /**
- * Enforces the rule that an initiative gives no money to firms (Q21), either as support or by paying a project's
+ * Enforces the rule that an initiative gives no money to firms, either as support or by paying a project's
  * beneficiaries.
  */
 @Component

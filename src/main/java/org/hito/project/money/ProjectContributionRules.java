@@ -30,8 +30,8 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Applies a project's gate and spending rules to the contributions that fund it. The project's row is locked before the
- * contributions' rows.
+ * Gives the finance module a project's rules for the contributions that fund it, such as spending only money that its
+ * stage reviews have released. The project's row is locked before the contributions' rows.
  */
 @Component
 class ProjectContributionRules implements FundedProjects {
@@ -170,7 +170,7 @@ class ProjectContributionRules implements FundedProjects {
         return noMoneyToFirms.benefits(locked(of), payee);
     }
 
-    /** From its G2 assessment until it ends, a project must have a contribution from a firm (Q37). */
+    /** From its G2 assessment until it ends, a project must have a contribution from a firm. */
     @Override
     public Permission mayWithdraw(Contribution it) {
         Project project = projects.get(Objects.requireNonNull(it.project()));

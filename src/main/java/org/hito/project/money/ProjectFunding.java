@@ -22,8 +22,8 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Registers a formulated project's partners and pledged contributions in the initiative. Partners become participants if the
- * eligibility rules admit them; mere contributors do not.
+ * Registers the partners and pledged contributions from a project's detailed plan in its initiative. Partners become
+ * participants if the eligibility rules admit them; mere contributors do not.
  */
 @Component
 public class ProjectFunding {
@@ -84,7 +84,7 @@ public class ProjectFunding {
                         it.description());
     }
 
-    /** A project needs a contribution of a firm (Q37). */
+    /** A project needs a contribution of a firm. */
     public boolean hasFirmContribution(Project project) {
         return contributions.hasOneOfAFirm(project.id());
     }

@@ -25,7 +25,10 @@ import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.TaskForms;
 import org.springframework.http.HttpStatus;
 
-/** The team records what a project has spent, up to the amount that its gates have released. The project is locked first, so that two requests cannot both spend the last of it. */
+/**
+ * Records a project's expense, up to the amount that its stage reviews (gates) have released. The project is locked
+ * first, so that two requests cannot both spend the last of the money.
+ */
 @CommandRoute(
         name = "record-spending",
         summary = "Record money that a project has spent",

@@ -5,7 +5,7 @@ import java.util.Map;
 import org.hito.platform.ProblemException;
 import org.springframework.http.HttpStatus;
 
-/** Thrown when an expense exceeds the money that the gates have released. It reports the amount left. */
+/** Thrown when an expense exceeds the part of a project's budget that has been released. It reports the amount left. */
 class ReleasedMoneyExceeded extends ProblemException {
 
     private final transient BigDecimal left;

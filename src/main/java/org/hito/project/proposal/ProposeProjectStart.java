@@ -32,7 +32,10 @@ import org.springframework.http.HttpStatus;
 import org.springframework.ui.Model;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A member of the team or of a working group proposes a project. */
+/**
+ * The command behind the form and REST endpoint with which a member of an initiative's team or of a working group
+ * proposes a project. {@link ProposeProject} creates the project.
+ */
 @CommandRoute(
         name = "propose-project",
         summary = "Propose a project",

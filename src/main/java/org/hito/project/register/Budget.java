@@ -12,7 +12,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.project.register.BudgetPart.Purpose;
 
-/** A project's budget, as an ordered list of parts. Released parts never change. */
+/**
+ * A project's budget: an ordered list of amounts that are released for spending stage by stage. A released amount never
+ * changes.
+ */
 public record Budget(List<BudgetPart> parts) {
 
     public Budget {

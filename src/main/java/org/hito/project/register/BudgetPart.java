@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.data.relational.core.mapping.Table;
 
 /**
- * A part of a project's budget, released by one gate decision.
+ * The amount of a project's budget for one stage or execution cycle. The decision to start that stage or cycle releases
+ * it for spending.
  *
  * @param label what it pays for, if several parts have the same purpose
  * @param releasedAt null until a gate releases it

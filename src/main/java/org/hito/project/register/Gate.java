@@ -1,6 +1,9 @@
 package org.hito.project.register;
 
-/** The decision point that ends a project stage. G3 ends each execution cycle, and G4 ends the whole execution. */
+/**
+ * The review that ends a project stage and decides whether the project continues. G0 follows the idea, G1 the screening
+ * and G2 the detailed plan. G3 ends each execution cycle, and G4 the whole execution.
+ */
 public enum Gate {
     G0(ProjectStage.IDEA),
     G1(ProjectStage.SCREENING),

@@ -8,7 +8,10 @@ import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
 import org.springframework.stereotype.Component;
 
-/** The community setting that names who decides a gate when the director may not. */
+/**
+ * The setting that names who decides on a project's stages when the director may not, because the director proposed or
+ * planned that project.
+ */
 @Component
 @Order(20)
 class GateDeciderSetting implements CommunitySetting {

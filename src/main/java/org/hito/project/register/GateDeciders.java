@@ -24,8 +24,8 @@ import org.hito.workflow.task.InAppNotifications;
 import org.springframework.stereotype.Component;
 
 /**
- * Determines who decides at a project's gates, for tasks, pages, the REST API and permission checks alike. Under separation
- * of duties, a person who proposed or formulated the project does not decide.
+ * Determines who decides at a project's gates (the reviews that end its stages), for tasks, pages, the REST API and
+ * permission checks alike. If separation of duties is on, a person who proposed or planned the project does not decide.
  */
 @Component
 public class GateDeciders {

@@ -1,6 +1,6 @@
 package org.hito.project.register;
 
-/** The possible outcomes of a gate decision. */
+/** The possible decisions at the end of a project stage: continue, pause, send back or cancel. */
 public enum GateOutcome {
     GO,
     HOLD,

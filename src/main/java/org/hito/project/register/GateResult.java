@@ -3,7 +3,7 @@ package org.hito.project.register;
 import java.math.BigDecimal;
 
 /**
- * The effect of a gate decision on a project.
+ * The effect of a decision at the end of a project stage: the path that the process takes, and the money released.
  *
  * @param fact the value that the BPMN model reads: an outcome, or {@code CYCLE} if execution continues
  * @param released the money that the decision released

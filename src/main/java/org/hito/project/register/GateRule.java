@@ -1,6 +1,6 @@
 package org.hito.project.register;
 
-/** The rule that determines who decides at a project's gates. */
+/** The reasons why a particular person decides at a project's gates (the reviews that end its stages). */
 public enum GateRule {
     /** The initiative's director. This always applies without separation of duties. */
     DIRECTOR,

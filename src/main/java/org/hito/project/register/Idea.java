@@ -3,8 +3,8 @@ package org.hito.project.register;
 /**
  * The basic description of a project.
  *
- * @param targetPublic the firms that it reaches (Q33)
- * @param bottleneck the firms' need that it addresses (Q35)
+ * @param targetPublic the firms that it reaches
+ * @param bottleneck the firms' need that it addresses
  */
 public record Idea(
         String name,

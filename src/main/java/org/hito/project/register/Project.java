@@ -23,8 +23,9 @@ import org.springframework.data.relational.core.mapping.MappedCollection;
 import org.springframework.data.relational.core.mapping.Table;
 
 /**
- * A project of an initiative. The process model chooses its next stage, but cannot take it past a gate without a decision to go on.
- * That decision also releases the money for the next stage.
+ * The aggregate for a project of an initiative. The BPMN process chooses its next stage, but this class lets it advance
+ * only after the review that ends the current stage (a gate) has approved. That decision also releases the money for
+ * the next stage.
  */
 @Table("project")
 public class Project {

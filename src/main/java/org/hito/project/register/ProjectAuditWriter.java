@@ -10,7 +10,7 @@ import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditStream;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the audit entries of a project. They go to its initiative's audit stream and name the project. */
+/** Builds the audit entries about a project. They carry its id and name and go to its initiative's audit log. */
 public final class ProjectAuditWriter {
 
     public static final String RELEASED_AT = "releasedAt";

@@ -1,6 +1,6 @@
 package org.hito.project.register;
 
-/** The kinds of joint project that firms undertake (Q36). */
+/** The kinds of joint project that firms undertake. */
 public enum ProjectKind {
     JOINT_PRODUCT,
     TRADE,

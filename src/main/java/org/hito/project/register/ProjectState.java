@@ -7,7 +7,7 @@ import org.hito.project.register.BudgetPart.Purpose;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A project's current gate and status.
+ * A project's status and the gate (stage review) that it has reached.
  *
  * @param gate the gate that it is approaching, or its last gate if it has ended
  * @param recycled whether a gate sent it back to this stage

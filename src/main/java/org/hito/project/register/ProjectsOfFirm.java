@@ -17,7 +17,10 @@ import org.springframework.core.annotation.Order;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Lists an organisation's projects and their partners on its page, limited to those whose work the user may read. */
+/**
+ * Adds to an organisation's page the projects in which it is a partner, with their other partners. Only projects whose
+ * details the user may read are listed.
+ */
 @Component
 @Order(2)
 class ProjectsOfFirm implements OrganisationProfileSource {

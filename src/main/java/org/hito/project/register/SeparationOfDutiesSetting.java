@@ -6,7 +6,9 @@ import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
 import org.springframework.stereotype.Component;
 
-/** The community setting that bars a project's author from deciding its gates. */
+/**
+ * The setting that bars a person who proposed or planned a project from deciding whether it passes to its next stage.
+ */
 @Component
 @Order(10)
 class SeparationOfDutiesSetting implements CommunitySetting {

@@ -6,7 +6,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A group of business people and technical staff who formulate and carry out projects on one theme (Q28).
+ * A group of business people and technical staff who formulate and carry out projects on one theme.
  *
  * @param closedAt when the group stopped taking new projects, or null
  */

@@ -23,7 +23,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Applies the work submitted in a stage to the project. The task itself stores the form data. */
+/**
+ * Updates a project with the work submitted in each stage: the revised idea, screening, detailed plan, progress and
+ * results. The task itself stores the form data.
+ */
 @Component
 public class WorkOnProject {
 

@@ -1,4 +1,7 @@
-/** The team's work between two gates: revising the idea, formulating the project, and reporting progress and results. */
+/**
+ * The team's work within a project's stages: revising the idea, screening and planning the project, and reporting
+ * progress and results.
+ */
 @NullMarked
 package org.hito.project.work;
 

@@ -9,7 +9,7 @@ import org.hito.platform.Permission;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 
-/** Adds another community by the address of its server, and reads its data at once. */
+/** Adds another region's Hito installation by the address of its server, and fetches its public data at once. */
 @CommandRoute(
         name = "add-community",
         summary = "Add another community by the address of its server",

@@ -5,7 +5,7 @@ import java.util.Map;
 import org.hito.annulment.RecordSample;
 import org.hito.finance.MoneyScene;
 
-/** A director's comment with a wrong text. */
+/** Test data for correcting and annulling records: a director's comment on a report, entered with the wrong text. */
 class ReportCommentSample implements RecordSample {
 
     @Override

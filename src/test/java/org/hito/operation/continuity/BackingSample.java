@@ -5,7 +5,7 @@ import java.util.Map;
 import org.hito.annulment.RecordSample;
 import org.hito.finance.MoneyScene;
 
-/** A backing that ends soon, so that it has a task. */
+/** Test data for annulling records: a public plan that backs an initiative. It ends soon, so that it has a task. */
 class BackingSample implements RecordSample {
 
     @Override

@@ -6,7 +6,7 @@ import org.hito.annulment.RecordSample;
 import org.hito.creation.phase.CreationScene;
 import org.hito.finance.MoneyScene;
 
-/** A letter with the wrong subject. */
+/** Test data for correcting and annulling records: a letter entered with the wrong subject. */
 class LetterSample implements RecordSample {
 
     @Override

@@ -38,8 +38,9 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Checks that an approved design becomes a council, an appointment and working groups. Anything missing is queried before
- * milestone IV, but blocks nothing.
+ * Checks that the advisory council, the director's appointment and the working groups are set up as an initiative's
+ * approved design describes them. Anything missing is pointed out before the last approval (milestone IV), but blocks
+ * nothing.
  */
 @HitoTest
 class FoundingTest {

@@ -7,7 +7,9 @@ import org.hito.annulment.RecordSample;
 import org.hito.creation.phase.CreationScene;
 import org.hito.finance.MoneyScene;
 
-/** A regional goal with the wrong title. It belongs to no initiative. */
+/**
+ * Test data for correcting and annulling records: a regional goal with the wrong title. It belongs to no initiative.
+ */
 class GoalSample implements RecordSample {
 
     @Override

@@ -33,7 +33,10 @@ import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Goals and their links, through the routes. {@code SameFiguresTest} checks the report on the demonstration. */
+/**
+ * Tests regional goals, and linking work to them, over HTTP. {@code SameFiguresTest} checks their report on the demo
+ * data.
+ */
 @HitoTest
 class GoalsTest {
 

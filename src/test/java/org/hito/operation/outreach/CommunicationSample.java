@@ -5,7 +5,10 @@ import java.util.Map;
 import org.hito.annulment.RecordSample;
 import org.hito.finance.MoneyScene;
 
-/** A communication with a wrong text, means, date and reach. */
+/**
+ * Test data for correcting and annulling records: an initiative's message to an audience, entered with the wrong text,
+ * channel, date and reach.
+ */
 class CommunicationSample implements RecordSample {
 
     @Override

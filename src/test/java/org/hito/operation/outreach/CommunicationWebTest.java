@@ -20,7 +20,10 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 
-/** Checks that the communication plan of phase IV sets the next communication, and that recording one advances it. */
+/**
+ * Checks that an initiative's communication plan determines when the next message to each audience is due, and that
+ * recording a message moves that date on.
+ */
 @HitoTest
 class CommunicationWebTest {
 

@@ -30,7 +30,10 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 
-/** Tests the actions of a running year: their baselines, and how their owners report on them without an account. */
+/**
+ * Tests reporting progress on an annual plan's actions: an action needs a starting value for its indicator, and its
+ * owner can report through a secret link without an account.
+ */
 @HitoTest
 @ExtendWith(SendsTwice.class)
 class ActionLinksTest {

@@ -26,7 +26,10 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.MockMvc;
 
-/** Tests a year's pages: its diagram after that of the creation, and its plan with the cost of each action. */
+/**
+ * Tests the pages of an operating year: that the initiative's process diagram leads on to the year's diagram, and that
+ * the annual plan shows the cost of each action.
+ */
 @HitoTest
 class YearPagesTest {
 

@@ -4,7 +4,10 @@ import java.util.Map;
 import org.hito.annulment.RecordSample;
 import org.hito.finance.MoneyScene;
 
-/** A contact with a wrong name. As-of views do not keep it. */
+/**
+ * Test data for correcting and annulling records: a contact person with the wrong name. Pages for a past date do not
+ * show contacts.
+ */
 class ContactSample implements RecordSample {
 
     @Override

@@ -7,7 +7,7 @@ import org.hito.annulment.RecordSample;
 import org.hito.creation.phase.CreationScene;
 import org.hito.finance.MoneyScene;
 
-/** An organisation with the wrong name. */
+/** Test data for correcting and annulling records: an organisation entered with the wrong name. */
 class OrganisationSample implements RecordSample {
 
     @Override

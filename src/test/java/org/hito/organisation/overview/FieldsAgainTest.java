@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
 
-/** Checks that a form's fields can be re-rendered with any input so far. */
+/** Checks that the fields of a form are rendered again as an HTML fragment, with the values typed so far. */
 @HitoTest
 class FieldsAgainTest {
 

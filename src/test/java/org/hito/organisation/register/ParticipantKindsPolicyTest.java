@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** Firms, public bodies, academia and support institutions belong to an initiative (Q2). */
+/** Tests the check that an initiative includes firms, public bodies, academia and support institutions. */
 class ParticipantKindsPolicyTest {
 
     @Test

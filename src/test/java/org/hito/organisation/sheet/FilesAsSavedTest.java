@@ -31,7 +31,10 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.MessageSource;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Tests importing realistic lists of chambers, as people, Windows and spreadsheet programs save them. All firms are invented. */
+/**
+ * Tests importing realistic lists of firms from chambers of commerce, in the forms in which people, Windows and
+ * spreadsheet programs save them. All firms are invented.
+ */
 @HitoTest
 class FilesAsSavedTest {
 

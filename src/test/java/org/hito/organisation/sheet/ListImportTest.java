@@ -23,7 +23,10 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.JsonNode;
 
-/** One list gives firms, activity codes, contacts and enrolments, and its import can be annulled. */
+/**
+ * Checks that one spreadsheet imports firms with their activity codes, contacts and enrolments, and that the import can
+ * be undone.
+ */
 @HitoTest
 class ListImportTest {
 

@@ -24,7 +24,10 @@ import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilde
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Uploads lists as the director of a new initiative. Names and tax ids are unique to the scene. */
+/**
+ * A test fixture that uploads spreadsheets of organisations as the director of a new initiative. Each instance uses its
+ * own names and tax ids.
+ */
 public final class ListScene {
 
     private static final AtomicInteger NEXT = new AtomicInteger(905_100_000);

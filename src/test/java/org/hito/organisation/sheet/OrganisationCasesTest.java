@@ -25,7 +25,7 @@ import org.springframework.test.web.servlet.MockMvc;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The sample files in {@code spreadsheets/}, each with its right result. No preview is confirmed. */
+/** Uploads the sample files in {@code spreadsheets/} and checks the import preview of each. Nothing is imported. */
 @DemoTest
 class OrganisationCasesTest {
 

@@ -14,7 +14,10 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Migrates an open preview and a remembered layout in temporary tables, which the test's transaction rolls back. */
+/**
+ * Checks that the migration to shared upload tables keeps an unconfirmed import of organisations and a saved column
+ * mapping. It runs on temporary tables, which the test's transaction rolls back.
+ */
 @HitoTest
 @Transactional
 class UploadMigrationTest {

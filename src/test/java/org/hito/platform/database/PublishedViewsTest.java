@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
-/** The views through which modules read each other's tables. */
+/** Tests the read-only SQL views through which modules read each other's tables. */
 class PublishedViewsTest {
 
     private final TestPostgres.Database database = TestPostgres.fresh();

@@ -3,7 +3,7 @@ package org.hito.platform.database;
 import java.nio.file.Path;
 import java.sql.Connection;
 
-/** Opens the data folder, commits one row and waits to be killed. */
+/** A child process for crash tests. It opens the embedded database, commits one row and waits to be killed. */
 final class Victim {
 
     private Victim() {}

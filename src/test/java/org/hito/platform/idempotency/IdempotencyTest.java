@@ -49,7 +49,10 @@ import org.springframework.test.web.servlet.RequestBuilder;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 import org.springframework.test.web.servlet.request.RequestPostProcessor;
 
-/** Retries, concurrent duplicates and double clicks. {@code SendsTwice} repeats the POSTs of many other tests. */
+/**
+ * Checks that a POST takes effect once despite retries, concurrent duplicates and double clicks. In addition,
+ * {@code SendsTwice} repeats the POSTs of many other tests.
+ */
 @HitoTest
 class IdempotencyTest {
 

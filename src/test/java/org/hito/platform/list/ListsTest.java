@@ -50,7 +50,7 @@ import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilde
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.ui.ExtendedModelMap;
 
-/** The shared list, on a generated table and on the page of to-dos. */
+/** Tests the sorting, filtering and paging of the shared list component, on generated rows and on the to-do page. */
 @HitoTest
 class ListsTest {
 

@@ -7,7 +7,7 @@ import java.net.UnknownHostException;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Classifies literal addresses. Nothing is resolved or contacted. */
+/** Checks which IP addresses count as private. It uses literal addresses, so nothing is resolved or contacted. */
 class AddressGuardTest {
 
     @ParameterizedTest

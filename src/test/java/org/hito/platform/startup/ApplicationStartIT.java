@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What keeps the application from starting, as an operator reads it. {@code JarIT} covers a first start, and
+ * Checks the messages that an operator gets when the application cannot start. {@code JarIT} covers a first start, and
  * {@code KilledApplicationIT} an orderly shutdown.
  */
 class ApplicationStartIT {

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 
-/** The list of known settings and the code agree, so that no working setting is reported as unknown. */
+/** Checks that the list of known settings matches the code, so that no working setting is reported as unknown. */
 class KnownSettingsTest {
 
     static final KnownSettings KNOWN = KnownSettings.load(new PathMatchingResourcePatternResolver());

@@ -23,7 +23,10 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 
-/** A real server with low limits: what exceeds one is rejected, and the error names the limit. */
+/**
+ * Checks on a real server with low rate and size limits that a request over a limit is rejected, and that the error
+ * names the limit.
+ */
 @HitoTest(
         properties = {
             "hito.limits.public-per-minute=1",

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Rules for the OpenAPI document that its linter does not have. */
+/** Checks the summaries, tags and examples of the OpenAPI document, with rules that its linter lacks. */
 class ReadableApiTest {
 
     private static final JsonNode DOCUMENT = JsonMapper.shared().readTree(new File("src/docs/openapi.json"));

@@ -33,7 +33,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Unknown parameters are reported or rejected, and no value of a parameter causes a server error. */
+/** Checks that unknown request parameters are reported or rejected, and that no value causes a server error. */
 @HitoTest
 class RequestParametersTest {
 

@@ -20,7 +20,10 @@ import org.springframework.test.web.servlet.MockMvc;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The build writes the licence notices, and every page links to them. {@code JarIT} compares them with the jar's libraries. */
+/**
+ * Checks that the build writes the third-party licence notices and that pages link to them. {@code JarIT} compares them
+ * with the jar's libraries.
+ */
 @HitoTest
 class ThirdPartyNoticesTest {
 

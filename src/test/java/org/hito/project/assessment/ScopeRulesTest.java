@@ -10,7 +10,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks that exactly the points outside the remit of an initiative's management (Q30) are flagged, each with its rule. */
+/**
+ * Checks that a project gets a warning for exactly those answers that put it outside the remit of the initiative's
+ * management, each with its rule.
+ */
 class ScopeRulesTest {
 
     private static final Map<String, String> CLEAN = Map.of(

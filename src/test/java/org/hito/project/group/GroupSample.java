@@ -5,7 +5,7 @@ import java.util.Map;
 import org.hito.annulment.RecordSample;
 import org.hito.finance.MoneyScene;
 
-/** A working group without projects. */
+/** Test data for annulling records: a working group without projects. */
 class GroupSample implements RecordSample {
 
     @Override

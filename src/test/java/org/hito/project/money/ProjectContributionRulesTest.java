@@ -39,7 +39,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 
-/** Checks that contributions to a project are spent only as its gates allow, and that no money goes to firms (Q21, Q37). */
+/** Checks that contributions to a project are spent only up to its released budget, and that no money goes to firms. */
 @HitoTest
 class ProjectContributionRulesTest {
 

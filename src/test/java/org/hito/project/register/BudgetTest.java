@@ -8,7 +8,9 @@ import java.util.List;
 import org.hito.project.register.BudgetPart.Purpose;
 import org.junit.jupiter.api.Test;
 
-/** Each part of a budget is released once, and later planning does not change a released amount. */
+/**
+ * Checks that each part of a project's budget is released once, and that replanning never changes a released amount.
+ */
 class BudgetTest {
 
     private static final Instant NOW = Instant.parse("2030-03-04T15:00:00Z");

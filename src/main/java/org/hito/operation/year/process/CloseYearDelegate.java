@@ -6,7 +6,7 @@ import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.hito.operation.year.YearLifecycle;
 import org.springframework.stereotype.Component;
 
-/** Closes the year, which begins the next one. */
+/** Closes an initiative's operating year and begins the next one. */
 @Component
 class CloseYearDelegate implements JavaDelegate {
 

@@ -7,7 +7,10 @@ import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.hito.operation.year.YearSubmissions;
 import org.springframework.stereotype.Component;
 
-/** Consults the advisory council on the plan. The request's id is the business key of the consultation that follows. */
+/**
+ * Asks the advisory council for its opinion on an annual plan. Sets the process variables {@code advised} (whether
+ * there was anyone to ask) and {@code opinionRequestId}, the business key of the consultation process that follows.
+ */
 @Component
 class ConsultOnPlanDelegate implements JavaDelegate {
 

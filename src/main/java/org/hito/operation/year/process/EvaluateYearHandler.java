@@ -14,7 +14,10 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Prefills the evaluation design and the year's goal. The evaluation is stored as entered. */
+/**
+ * Handles the task that evaluates an operating year. It prefills the year's goal and the initiative's planned
+ * evaluation method; the answers are stored as entered.
+ */
 @Component
 class EvaluateYearHandler implements FormHandler<EvaluateYearForm> {
 

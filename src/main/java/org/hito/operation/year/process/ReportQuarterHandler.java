@@ -22,7 +22,10 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Prefills the actions with their current progress. On submission, it gives the gateway the number of quarters left. */
+/**
+ * Handles the task that reports progress on the annual plan for one period, such as a quarter. It prefills and records
+ * each action's progress, and sets the process variable {@code quartersLeft}, which is 0 after the last report.
+ */
 @Component
 class ReportQuarterHandler implements FormHandler<ReportQuarterForm> {
 

@@ -17,7 +17,10 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Prefills the factors' names. The review is stored as entered. */
+/**
+ * Handles the yearly task that rates the factors that keep an initiative going, such as trust. It prefills their names
+ * and last year's ratings; the answers are stored as entered.
+ */
 @Component
 class ReviewFactorsHandler implements FormHandler<ReviewFactorsForm> {
 

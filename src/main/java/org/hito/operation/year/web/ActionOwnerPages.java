@@ -24,8 +24,8 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 
 /**
- * The page at an action's secret link, where its owner reports progress. It shows only that action, and viewing it changes
- * nothing. Any other link is not found.
+ * The page on which the owner of an annual plan's action reports progress through a secret link, without signing in. It
+ * shows only that action, and viewing it changes nothing. An unknown link gives 404.
  */
 @Controller
 @RequestMapping("/progress/{secret}")

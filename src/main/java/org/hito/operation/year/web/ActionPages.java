@@ -35,7 +35,10 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** The page on which the team reports an action's progress and previews what a delay would move. */
+/**
+ * The page on which an initiative's team reports the progress of an action in the annual plan, and previews which other
+ * actions a delay would move.
+ */
 @Controller
 @RequestMapping("/initiatives/{id}/years/{year}/actions/{action}")
 class ActionPages {

@@ -4,7 +4,7 @@ import java.time.LocalDate;
 import java.util.List;
 import org.hito.operation.plan.ActionMove;
 
-/** The actions that a new end date would move, starting with the action itself. */
+/** A preview of the annual plan's actions that move if one action gets a new end date. That action comes first. */
 record ActionPreview(List<MovedAction> moves) {
 
     /** @param workingDays by how much it moves; negative if it moves earlier */

@@ -15,7 +15,7 @@ import org.hito.platform.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A year in a list.
+ * An initiative's operating year with its planned actions, as the REST API lists it.
  *
  * @param approvedOn the day on which the council approved the plan, or null
  * @param outcome the council's latest decision on it, or null

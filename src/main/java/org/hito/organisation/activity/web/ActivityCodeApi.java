@@ -9,7 +9,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Reads activity codes. */
+/** The REST endpoint that returns an organisation's economic activity codes (CIIU, Colombia's ISIC). */
 @RestController
 class ActivityCodeApi {
 

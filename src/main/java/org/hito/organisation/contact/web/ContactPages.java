@@ -16,7 +16,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
 
-/** Invites a contact, and shows the link of an invitation. */
+/** The page that invites an organisation's contact person to an account. It shows the link if it cannot be mailed. */
 @Controller
 class ContactPages {
 

@@ -15,7 +15,7 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The director's decision on a firm. */
+/** Handles the task in which the director admits a proposed firm to an initiative or declines it. */
 @Component
 @Irreversible(value = "confirm.decline-enrolment", field = "decision", option = "DECLINE")
 class DecideEnrolmentHandler implements FormHandler<DecideEnrolmentForm> {

@@ -18,7 +18,10 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Enrolments in the reader's language, with the names that the reader may know. */
+/**
+ * Builds the views of firms' enrolments in the user's language. A firm's primary initiative is shown only if the user
+ * may see it.
+ */
 @Component
 public class EnrolmentViews implements ApiView<Enrolment, EnrolmentView> {
 

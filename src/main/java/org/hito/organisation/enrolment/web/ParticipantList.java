@@ -9,7 +9,10 @@ import org.hito.platform.list.Column;
 import org.hito.platform.list.Lists;
 import org.hito.platform.list.RecordList;
 
-/** The two views of the list of participants. They show the same columns, and differ in their presets and their export. */
+/**
+ * Defines two variants of the list of an initiative's participants: all organisations, or the firms' enrolments. They
+ * show the same columns, and differ in their default filter, order and export.
+ */
 enum ParticipantList {
     ORGANISATIONS("actors"),
     /** Opens with the firms, the latest proposal first. */

@@ -3,7 +3,7 @@ package org.hito.project.assessment.process;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The director's answers to a project's scope flags. */
+/** The form data with the director's answers to warnings that a project exceeds the initiative's remit. */
 record AnswerScopeFlagsForm(List<Row> flags) {
 
     record Row(@Nullable String rule, @Nullable String flag, String answer) {}

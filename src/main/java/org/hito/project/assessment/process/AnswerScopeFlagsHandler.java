@@ -14,7 +14,10 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Prefills the form with the scope flags of the latest screening, and stores an answer to each. */
+/**
+ * Handles the task in which the director answers warnings that a project exceeds the initiative's remit. It prefills
+ * the latest warnings and stores an answer to each.
+ */
 @Component
 class AnswerScopeFlagsHandler implements FormHandler<AnswerScopeFlagsForm> {
 

@@ -7,8 +7,8 @@ import org.hito.project.register.process.ProjectKey;
 import org.springframework.stereotype.Component;
 
 /**
- * Copies the outcome of the council's decision, which is already applied to the project, into the process variable
- * {@code gateOutcome}.
+ * Copies the outcome of a council's decision on a project into the process variable {@code gateOutcome}. The decision
+ * has already been applied to the project.
  */
 @Component
 class AdoptResolutionDelegate implements JavaDelegate {

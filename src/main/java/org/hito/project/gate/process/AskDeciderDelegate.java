@@ -8,8 +8,9 @@ import org.hito.project.register.process.ProjectKey;
 import org.springframework.stereotype.Component;
 
 /**
- * Routes the project to its decider. The variables {@code item} and {@code request} are the business keys of the processes
- * called next.
+ * Sends a project to the person or council that decides whether it continues, and sets the process variable
+ * {@code decider}. The variables {@code itemId} and {@code opinionRequestId} are the business keys of the council vote
+ * or the advisers' consultation that follows.
  */
 @Component
 class AskDeciderDelegate implements JavaDelegate {

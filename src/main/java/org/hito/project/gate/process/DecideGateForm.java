@@ -4,6 +4,6 @@ import java.time.LocalDate;
 import org.hito.project.register.GateOutcome;
 import org.jspecify.annotations.Nullable;
 
-/** The form data of a decision at a gate. */
+/** The form data of the decision at the end of a project stage: continue, pause, send back or cancel. */
 record DecideGateForm(@Nullable String findings, GateOutcome decision, @Nullable LocalDate until, String grounds)
         implements GateForm {}

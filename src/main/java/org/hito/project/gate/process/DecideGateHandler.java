@@ -2,7 +2,7 @@ package org.hito.project.gate.process;
 
 import org.springframework.stereotype.Component;
 
-/** Handles the director's decision at a gate. */
+/** Handles the task that decides whether a project that meets its mandatory criteria passes to the next stage. */
 @Component
 class DecideGateHandler extends GateHandler<DecideGateForm> {
 

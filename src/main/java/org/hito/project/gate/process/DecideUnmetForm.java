@@ -4,6 +4,6 @@ import java.time.LocalDate;
 import org.hito.project.register.GateOutcome;
 import org.jspecify.annotations.Nullable;
 
-/** The form data of a gate decision when a mandatory criterion is not met. */
+/** The form data of the decision on a project that fails a mandatory criterion at the end of a stage. */
 record DecideUnmetForm(@Nullable String findings, GateOutcome decision, @Nullable LocalDate until, String grounds)
         implements GateForm {}

@@ -2,7 +2,7 @@ package org.hito.project.gate.process;
 
 import org.springframework.stereotype.Component;
 
-/** Handles the director's decision on a project that fails a mandatory criterion. */
+/** Handles the task that decides on a project that fails a mandatory criterion at the end of a stage. */
 @Component
 class DecideUnmetHandler extends GateHandler<DecideUnmetForm> {
 

@@ -9,8 +9,8 @@ import org.hito.project.register.process.ProjectKey;
 import org.springframework.stereotype.Component;
 
 /**
- * Moves the project to the stage of the gate in the process variable {@code gate}, and sets the variable {@code work} to the
- * kind of work that is due there.
+ * Moves a project into the stage that ends at the review named by the process variable {@code gate}. It sets the
+ * variable {@code work} to the kind of work that is due in that stage.
  */
 @Component
 class EnterStageDelegate implements JavaDelegate {

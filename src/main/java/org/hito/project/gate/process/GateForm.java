@@ -4,7 +4,10 @@ import java.time.LocalDate;
 import org.hito.project.register.GateOutcome;
 import org.jspecify.annotations.Nullable;
 
-/** The fields that both gate decision forms share. */
+/**
+ * The fields shared by the two forms that decide on a project at the end of a stage: {@link DecideGateForm} and
+ * {@link DecideUnmetForm}.
+ */
 interface GateForm {
 
     GateOutcome decision();

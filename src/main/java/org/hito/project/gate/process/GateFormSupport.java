@@ -26,7 +26,7 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Prefills, validates and submits both gate decision forms. */
+/** Prefills, validates and submits the two forms that decide on a project at the end of a stage. */
 @Component
 class GateFormSupport {
 

@@ -10,7 +10,10 @@ import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.TaskFacts;
 
-/** The base handler of both gate decision forms, which differ only in the allowed outcomes. */
+/**
+ * The base handler of the two forms that decide on a project at the end of a stage. One is used if all mandatory
+ * criteria are met and the other if not; they differ only in the allowed outcomes.
+ */
 @Irreversible(value = "confirm.cancel-project", field = "decision", option = "KILL")
 abstract class GateHandler<F extends GateForm> implements FormHandler<F> {
 

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Defines the audience and due date of project tasks. Work goes to the initiative's team and the working group's members,
- * and gate decisions go to the gate's decider.
+ * Defines who gets a project's tasks and when they are due. Work goes to the initiative's team and the working group's
+ * members; the decision at the end of a stage goes to whoever must decide it.
  */
 @Component
 class ProjectTasks implements TaskScopes {

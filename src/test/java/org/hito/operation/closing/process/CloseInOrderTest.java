@@ -29,7 +29,10 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.MockMvc;
 import tools.jackson.databind.JsonNode;
 
-/** Checks that closing an initiative requires a decision on each open item, which that item's page then shows. */
+/**
+ * Checks that closing an initiative requires a decision on everything still open, such as unspent money or commitments,
+ * and that the page of each then shows that decision.
+ */
 @HitoTest
 class CloseInOrderTest {
 

@@ -23,7 +23,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Checks that the founding model creates each designed body or post on its own path. */
+/**
+ * Tests the BPMN process that sets up a new initiative's advisory council, working groups or director's appointment.
+ * Each takes its own path.
+ */
 @Deployment(resources = "bpmn/operation/founding.bpmn")
 @ExtendWith(StubCleanup.class)
 class FoundingModelTest {

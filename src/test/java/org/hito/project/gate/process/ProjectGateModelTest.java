@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Tests the gate model alone. The council and advisers are stubs. */
+/** Tests the BPMN process of the review that ends a project stage. The council's and advisers' processes are stubs. */
 @Deployment(resources = "bpmn/project/project-gate.bpmn")
 @ExtendWith(StubCleanup.class)
 class ProjectGateModelTest {

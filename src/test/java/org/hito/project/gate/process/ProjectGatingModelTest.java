@@ -22,7 +22,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the parent model alone. Each stage is a stub with one task that ends with the outcome of its gate. */
+/**
+ * Tests the top-level BPMN process that takes a project through its stages. Each stage is a stub with one task, which
+ * ends with the outcome of the stage's review.
+ */
 @Deployment(resources = "bpmn/project/project-gating.bpmn")
 @ExtendWith(StubCleanup.class)
 class ProjectGatingModelTest {

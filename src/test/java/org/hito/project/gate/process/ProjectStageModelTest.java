@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the stage model alone. The gate at its end is a stub. */
+/** Tests the BPMN process of one project stage. The review at its end is a stub. */
 @Deployment(resources = "bpmn/project/project-stage.bpmn")
 @ExtendWith(StubCleanup.class)
 class ProjectStageModelTest {
