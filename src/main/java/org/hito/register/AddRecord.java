@@ -13,9 +13,9 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The base command that adds a record to a {@link Register} (a declared record type with generated pages), with the
- * register's form, permission and rules. Extend it, with a {@code CommandRoute}, where {@link Register#addCommand} does not
- * fit.
+ * The base class of commands that add a record to a {@link Register} (a declared record type with generated pages). It
+ * uses the register's form, permission and rules. Extend it and add a {@code CommandRoute} if the command that
+ * {@link Register#addCommand} generates is not enough.
  *
  * @param <S> what the record is added to, such as an initiative
  */

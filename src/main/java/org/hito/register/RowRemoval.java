@@ -24,7 +24,10 @@ import org.springframework.context.support.DefaultMessageSourceResolvable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Deletes a row with its parts, unless another record refers to one of them. It follows the foreign keys of the database. */
+/**
+ * Deletes a record's database row together with its own child rows (its "parts"), unless another record refers to one
+ * of them. It finds both through the foreign keys of the database.
+ */
 @Component
 public class RowRemoval {
 

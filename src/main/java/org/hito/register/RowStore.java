@@ -12,7 +12,10 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Reads and writes the row of any register as JSON, by column name. PostgreSQL converts the values to the types of the columns. */
+/**
+ * Reads and writes the database row of any {@link Register} (a declared record type) as JSON, by column name.
+ * PostgreSQL converts the values to the types of the columns.
+ */
 @Component
 class RowStore {
 

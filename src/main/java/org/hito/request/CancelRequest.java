@@ -16,7 +16,10 @@ import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.hito.workflow.task.FormEntries;
 
-/** Ends an open request, or annuls one that ended without a review or a vote. Its steps stay in the history. */
+/**
+ * Cancels a request (a run of a chamber-defined process) that is still open, or that ended without a review or a vote.
+ * Its steps stay in the history.
+ */
 @CommandRoute(
         name = "cancel-request",
         summary = "Cancel a request, with reasons",

@@ -4,10 +4,11 @@ import java.time.Instant;
 import java.util.UUID;
 
 /**
- * The frozen answers of a request, as submitted to the council.
+ * An unchangeable copy of the form answers of a request (a run of a chamber-defined process), as they were submitted to
+ * the council for a vote.
  *
  * @param number the sequence number of the vote on this request, from 1
- * @param content the JSON text whose hash the council's matter records
+ * @param content the JSON text; its hash is stored with the question put to the council
  */
 record RequestDocument(UUID request, int number, UUID item, String content, Instant at) {
 

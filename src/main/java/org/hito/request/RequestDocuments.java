@@ -29,8 +29,8 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Stores the frozen form answers with which requests were submitted to the council, and supplies them to meeting packs and
- * to the files that auditors verify offline.
+ * Stores the form answers with which requests (runs of chamber-defined processes) were submitted to the council. It
+ * also supplies them for the documents of a council meeting, and for the files that auditors verify offline.
  */
 @Component
 class RequestDocuments implements FrozenDocuments, FrozenDocumentRenderer, FrozenFileReferences, FinalDecisions {

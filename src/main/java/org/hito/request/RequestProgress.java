@@ -17,7 +17,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Finds a request's current step in its diagram, and the people whom it waits for. */
+/**
+ * Finds the current position of a request (a run of a chamber-defined process) in its BPMN diagram, and the people whom
+ * it waits for.
+ */
 @Component
 public class RequestProgress {
 

@@ -17,7 +17,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Stores requests, and logs every change. Callers check who may read them. */
+/**
+ * SQL access to requests (runs of chamber-defined processes). It writes every change to the audit log. Callers check
+ * who may read a request.
+ */
 @Component
 public class RequestTable {
 

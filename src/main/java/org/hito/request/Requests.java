@@ -12,7 +12,10 @@ import org.hito.platform.past.AsOfReader;
 import org.hito.workflow.task.MyTasks;
 import org.springframework.stereotype.Component;
 
-/** Loads requests for the current user. A request that the user may not read is reported as not found. */
+/**
+ * Loads requests (runs of chamber-defined processes) for the current user. A request that the user may not read is
+ * reported as not found.
+ */
 @Component
 public class Requests implements SubjectLoader<Request> {
 

@@ -21,7 +21,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A member of an initiative's team starts one of the chamber's own processes. */
+/**
+ * Starts a request for a member of an initiative's team. A request is a run of a process that the chamber of commerce
+ * has modelled itself, such as the approval of a sponsorship.
+ */
 @CommandRoute(
         name = "start-request",
         summary = "Start one of the chamber's own processes in an initiative",

@@ -25,8 +25,8 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
 /**
- * Submits a request to the council for a vote, with a frozen copy of its answers. The requester and the directors do not
- * vote.
+ * Submits a request (a run of a chamber-defined process) to the council for a vote, with an unchangeable copy of its
+ * form answers. The requester and the directors do not vote.
  */
 @Component
 public class SubmitRequestToCouncil implements TitleTemplates {

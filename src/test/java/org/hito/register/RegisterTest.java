@@ -23,7 +23,10 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.JsonNode;
 
-/** The rules that all registers share, tried on needs, letters, referrals and goals. */
+/**
+ * Tests the generated pages, corrections and annulments that every {@link Register} (a declared record type) gets. It
+ * uses firms' needs, letters, referrals and regional goals as examples.
+ */
 @HitoTest
 class RegisterTest {
 

@@ -30,7 +30,10 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Requests through their routes, with the request type of the demonstration. */
+/**
+ * Tests requests (runs of chamber-defined processes) through the pages and the REST API, using the demo's process for
+ * approving a trip.
+ */
 class RequestsTest extends ReleaseTestBase {
 
     private static final String MODEL = "bpmn/requests/trip.bpmn";

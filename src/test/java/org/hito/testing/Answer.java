@@ -10,7 +10,10 @@ import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.RequestBuilder;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 
-/** A response of the application whose status is asserted. The body is shown if the status is unexpected. */
+/**
+ * A test helper that performs a {@code MockMvc} request, asserts its status and returns the response body. The body is
+ * shown if the status is unexpected.
+ */
 public final class Answer {
 
     private Answer() {}

@@ -18,8 +18,8 @@ import org.springframework.security.test.web.servlet.request.SecurityMockMvcRequ
 import org.springframework.test.web.servlet.request.RequestPostProcessor;
 
 /**
- * Authenticates test requests as a user, who is created if necessary. Users of the demonstration get their role there, and
- * all others get none.
+ * Authenticates test requests as a user, who is created if necessary. A username from the demo data gets the role that
+ * it has there; any other user gets no role.
  *
  * <pre>{@code
  * @Autowired As as;

@@ -10,7 +10,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.springframework.beans.factory.annotation.Autowired;
 
-/** Asserts that a test's legitimate commands leave nothing in the tables that the audit log does not record. */
+/**
+ * A base class for tests of commands. After each test, it asserts that the test caused no difference between the stored
+ * records and the audit log.
+ */
 public abstract class AuditedCommandsCheck {
 
     private final Set<String> kinds;

@@ -13,8 +13,9 @@ import org.hito.platform.database.TestServer;
 import org.springframework.util.FileSystemUtils;
 
 /**
- * Caches the demonstration's rows and files in {@code target/test-demonstration}, so that tests need not rebuild it. The
- * cache is invalid if it was made from other classes or on another day, or, when {@code CI} is set, by another build.
+ * Caches the database rows and files of the demo data in {@code target/test-demonstration}, so that tests need not
+ * generate them again. The cache is invalid if it was made from other classes or on another day, or, when {@code CI} is
+ * set, by another build.
  */
 public final class CachedDemonstration {
 

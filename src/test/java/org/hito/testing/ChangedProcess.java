@@ -10,7 +10,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.hito.workflow.engine.ShippedModels;
 
-/** A shipped process with added steps and reminders, as the files of a release. */
+/**
+ * A test builder that adds user tasks and reminders to one of Hito's standard BPMN models. It returns the resulting
+ * files, which a test can activate as a chamber's customised models.
+ */
 public final class ChangedProcess {
 
     private final Map<String, String> files = new TreeMap<>();

@@ -28,7 +28,7 @@ import org.springframework.boot.test.context.TestComponent;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** A test fixture that creates each test's own people and bodies, and acts in their names. */
+/** A test fixture that creates people and councils for a test, and runs code as one of those people. */
 @TestComponent
 public class Community {
 

@@ -9,7 +9,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** Copies a JSON body as it is written to the output stream. It delays nothing and copies no file, so downloads still stream. */
+/**
+ * A response wrapper that keeps a copy of a JSON body while it is written, so that tests can validate it. It delays no
+ * output and copies no other content, so downloads still stream.
+ */
 final class CopiedResponse extends HttpServletResponseWrapper {
 
     private static final int MAX_BYTES = 1024 * 1024;

@@ -40,7 +40,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.test.context.TestComponent;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** Runs the commands on bodies, rounds and conditions as the current user, with typed arguments. */
+/**
+ * A test helper that runs the commands on councils, their votes and the conditions of their approvals. It acts as the
+ * current user and takes typed arguments.
+ */
 @TestComponent
 public class CouncilCommands {
 

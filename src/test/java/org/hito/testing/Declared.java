@@ -6,7 +6,10 @@ import org.springframework.core.type.filter.AssignableTypeFilter;
 import org.springframework.core.type.filter.TypeFilter;
 import org.springframework.util.ClassUtils;
 
-/** Finds declarations on the class path, for tests that start no application. */
+/**
+ * Finds Hito's classes by scanning the class path, such as all implementations of an interface. It is for tests that
+ * start no Spring context.
+ */
 public final class Declared {
 
     private Declared() {}

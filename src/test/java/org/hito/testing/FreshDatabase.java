@@ -13,7 +13,10 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.PropertySource;
 
-/** Gives each Spring context its own database and data folder. It must run first, or an embedded server would start in ./data. */
+/**
+ * Gives each Spring test context its own database and data folder. This initializer must run first, or the application
+ * would start its embedded database server in {@code ./data}.
+ */
 @Order(Ordered.HIGHEST_PRECEDENCE)
 class FreshDatabase implements ApplicationContextInitializer<ConfigurableApplicationContext> {
 

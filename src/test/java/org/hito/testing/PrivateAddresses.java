@@ -3,7 +3,11 @@ package org.hito.testing;
 import org.hito.platform.network.AddressGuard;
 import org.springframework.test.util.ReflectionTestUtils;
 
-/** Switches {@code hito.network.private-addresses} in a shared context. A test that allows them must forbid them again. */
+/**
+ * A test helper that allows or forbids outgoing requests to private network addresses
+ * ({@code hito.network.private-addresses}). The Spring context is shared, so a test that allows them must forbid them
+ * again.
+ */
 public final class PrivateAddresses {
 
     private PrivateAddresses() {}

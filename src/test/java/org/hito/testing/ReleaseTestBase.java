@@ -17,7 +17,10 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** The base of all tests that activate a release. The standard release is active before each test. */
+/**
+ * The base class of tests that activate a release: a set of BPMN models, forms and decision tables that a chamber has
+ * customised. Hito's standard models are active again before each test.
+ */
 @HitoTest
 public abstract class ReleaseTestBase {
 

@@ -5,7 +5,10 @@ import org.hito.audit.MessageHold;
 import org.springframework.context.ApplicationContext;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Turns the application of a test into a restored copy that has just started, until it is closed. */
+/**
+ * Makes the application under test behave as if it had just started from a restored backup, when it holds back outgoing
+ * messages. Closing this object ends that state.
+ */
 public final class RestoredCopy implements AutoCloseable {
 
     private final ApplicationContext context;

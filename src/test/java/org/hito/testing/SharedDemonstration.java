@@ -17,8 +17,8 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Profiles;
 
 /**
- * Builds the demonstration once for all contexts and JVMs, because it takes longer than the rest of a start. The first
- * caches it, and the others wait for it and load the cache.
+ * Generates the demo data once for all test contexts and JVMs, because that takes longer than the rest of the startup.
+ * The first context caches the data, and the others wait for it and load the cache.
  */
 @Order(Ordered.LOWEST_PRECEDENCE)
 class SharedDemonstration implements ApplicationContextInitializer<ConfigurableApplicationContext> {

@@ -13,7 +13,11 @@ import org.springframework.test.context.BootstrapUtils;
 import org.springframework.test.context.BootstrapWith;
 import org.springframework.test.context.MergedContextConfiguration;
 
-/** Spring starts one application for each distinct configuration, so a property, an import or a mock bean can add a start unnoticed. */
+/**
+ * Checks that every Spring test uses a shared context or is annotated with {@link OwnContext}. Spring starts one
+ * application for each distinct configuration, so a property, an import or a mock bean could otherwise slow the build
+ * unnoticed.
+ */
 class SpringContextsTest {
 
     @HitoTest

@@ -5,7 +5,10 @@ import org.hito.command.CommandRoute;
 import org.hito.command.Redirect;
 import org.hito.platform.Permission;
 
-/** Reads another community's data now, instead of waiting for the daily read. */
+/**
+ * Fetches the public data of another community (another region's Hito installation) now, instead of waiting for the
+ * daily refresh.
+ */
 @CommandRoute(
         name = "refresh-community",
         summary = "Refresh another community's data",

@@ -12,8 +12,8 @@ import org.hito.workflow.task.InAppNotifications;
 import org.springframework.stereotype.Component;
 
 /**
- * Determines who approves a public page: the chair of the initiative's deciding council, or an administrator if there is
- * none.
+ * Determines who approves an initiative's public page: the chair of the initiative's deciding council. The
+ * administrators approve it if there is no chair, or if the chair prepared the page.
  */
 @Component
 public class PublicPageApprovers {

@@ -9,7 +9,10 @@ import org.hito.workflow.engine.Models;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Submits the calling request to the council. The question is the name of the call activity in the request's model. */
+/**
+ * Submits a request (a run of a chamber-defined process) to the council when its BPMN model calls {@code request-vote}.
+ * The name of that call activity becomes the question on which the council votes.
+ */
 @Component
 class PutRequestDelegate implements JavaDelegate {
 

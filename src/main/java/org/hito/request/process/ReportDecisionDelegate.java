@@ -6,7 +6,10 @@ import org.hito.council.rule.Outcome;
 import org.hito.workflow.region.RequestModel;
 import org.springframework.stereotype.Component;
 
-/** Gives the calling request the variable {@code councilApproved}, so that its call activity needs no mapping. */
+/**
+ * Passes the result of a council vote back to the chamber-defined process that called for it, as the variable
+ * {@code councilApproved}. That process's call activity therefore needs no output mapping.
+ */
 @Component
 class ReportDecisionDelegate implements JavaDelegate {
 

@@ -23,7 +23,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.node.JsonNodeFactory;
 
-/** Sets the activity codes and chambers by which later extracts of the mercantile register are counted. */
+/**
+ * Sets the industry codes and chambers of commerce that define which firms belong to an initiative's cluster. They
+ * apply to the mercantile register extracts that are uploaded afterwards.
+ */
 @CommandRoute(
         name = "define-cluster-codes",
         summary = "Name the CIIU codes and the chambers of a cluster",

@@ -12,13 +12,15 @@ import org.hito.spreadsheet.mapping.Remark;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The count of one extract of the mercantile register.
+ * The stored result of counting a cluster's firms (its business base) in one uploaded extract of the mercantile
+ * register.
  *
  * @param number the order of loading
  * @param participating the participants in the base when the extract was loaded
  * @param comparedWith the date of the preceding extract with the same codes and chambers
  * @param notRenewed the firms of the base that have not renewed their registration; null if the file did not say
- * @param ciiuRevision of the file's codes; null for an extract from before it was recorded, which counts as 4
+ * @param ciiuRevision the revision of CIIU, the industry classification, that the file uses; null for an extract from
+ *     before it was recorded, which counts as 4
  * @param comparedRevision the CIIU revision of the preceding extract
  * @param activeStatuses the file's own statuses that the user declared active
  * @param digest the SHA-256 hash of the stored tax ids

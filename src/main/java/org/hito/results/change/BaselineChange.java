@@ -7,10 +7,10 @@ import org.hito.results.indicator.Baseline;
 import org.hito.results.indicator.Target;
 
 /**
- * A proposal to replace an indicator's baseline.
+ * A proposal to replace an indicator's baseline (its starting value), on which the council votes.
  *
- * @param targets the targets of the new series that it starts
- * @param item the matter put to the council
+ * @param targets the targets that apply from the new baseline on
+ * @param item the id of the question put to the council
  */
 public record BaselineChange(
         UUID id, UUID indicator, Baseline baseline, List<Target> targets, String grounds, UUID item, Status status) {

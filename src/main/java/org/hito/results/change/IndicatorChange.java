@@ -9,11 +9,12 @@ import org.hito.results.indicator.Indicator;
 import org.hito.results.indicator.Target;
 
 /**
- * A correction or the annulment of an indicator, on which the council decides.
+ * A proposed correction or annulment of an indicator, on which the council votes.
  *
  * @param indicatorName as it was when the council was asked
  * @param columns the new scope, unit or direction, by column
- * @param removedTargets with {@code addedTargets}, how the targets change. Others may be edited while the council decides
+ * @param removedTargets the targets to remove. Only removed and added targets are stored, because the others may be
+ *     edited while the council decides
  */
 record IndicatorChange(
         UUID id,

@@ -30,7 +30,10 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The director or the professional defines what is evaluated. Each change is stored as a new version. */
+/**
+ * Saves an initiative's evaluation design, in which its director or a professional defines what will be evaluated and
+ * how. Each change is stored as a new version.
+ */
 @CommandRoute(
         name = "design-evaluation",
         summary = "Replace the evaluation design with a new version",

@@ -1,6 +1,6 @@
 /**
- * The evaluation design, written before anything is measured: what is evaluated, by which criteria, against which baseline
- * and up to which level (Q17).
+ * An initiative's evaluation design, written before anything is measured: what is evaluated, by which criteria, against
+ * which baseline and up to which level of results.
  */
 @NamedInterface("design")
 @NullMarked

@@ -10,7 +10,10 @@ import org.hito.platform.NameNormaliser;
 import org.hito.platform.TaxId;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the firms that a file names, with two queries for the whole file. */
+/**
+ * Finds the firms named in an uploaded sheet of measurements, by tax id or else by name. It needs two queries for the
+ * whole file.
+ */
 final class FirmLookup {
     private final Map<String, Organisation> byTaxId = new HashMap<>();
     private final Map<String, Organisation> byName = new HashMap<>();

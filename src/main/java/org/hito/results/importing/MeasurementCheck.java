@@ -29,7 +29,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
 
-/** Validates the values of a file against the indicators, the register of firms and the stored measurements. */
+/**
+ * Validates the measurements in an uploaded file against the initiative's indicators, the known firms and the stored
+ * measurements, and builds the preview of the import.
+ */
 @Component
 class MeasurementCheck {
     /** A heading that only the takeout's list of measurements has. */

@@ -24,7 +24,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
 
-/** Reads and previews measurements for the director and the professionals of an initiative. */
+/**
+ * Parses uploaded or pasted indicator measurements and previews their import. Only the director and the professionals
+ * of the initiative may use it.
+ */
 @Component
 public class MeasurementImporter implements Importer {
     static final String NAME = "measurements";

@@ -22,9 +22,9 @@ import org.hito.spreadsheet.table.Sheet;
 import org.springframework.context.MessageSource;
 
 /**
- * What importing a file would record.
+ * The preview of a measurement import: each value in the uploaded file, with the effect that importing it would have.
  *
- * @param remarks about the values; the mapping has those about sheets and columns
+ * @param remarks warnings about the values; the mapping has those about sheets and columns
  */
 public record MeasurementPreview(Mapping mapping, List<CheckedValue> values, List<Remark> remarks) {
 

@@ -30,7 +30,10 @@ import org.hito.spreadsheet.value.NumberColumn;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 
-/** Describes a table of measurements for the indicators of one initiative. An instance serves one request. */
+/**
+ * Tells the spreadsheet importer which columns to expect in a sheet of measurements for one initiative's indicators. An
+ * instance serves one HTTP request.
+ */
 public final class MeasurementSchema implements ImportSchema {
     public static final String INDICATOR_ANSWER = "indicator";
     public static final String SERIES_ANSWER = "series";

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;
 
-/** Stores checked values in batches, with their audit entries. */
+/** Stores the validated values of a measurement import in batches, with their audit entries. */
 @Component
 class MeasurementWriter {
 

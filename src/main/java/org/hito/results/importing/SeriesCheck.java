@@ -18,7 +18,10 @@ import org.hito.results.measurement.Measurement;
 import org.hito.results.measurement.UsualRange;
 import org.jspecify.annotations.Nullable;
 
-/** Compares the values of a file with the rest of their series, to find repetitions, contradictions and outliers. */
+/**
+ * Finds repetitions, contradictions and outliers in a measurement import, by comparing each value with the others of
+ * the same indicator and firm.
+ */
 final class SeriesCheck {
 
     private record SeriesKey(UUID indicator, @Nullable UUID firm) {

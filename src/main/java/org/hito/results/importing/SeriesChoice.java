@@ -15,7 +15,10 @@ import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.Question;
 import org.jspecify.annotations.Nullable;
 
-/** Decides which indicator each series of a file belongs to, and asks about those whose name is unknown. */
+/**
+ * Decides which indicator each named series of values in an uploaded sheet of measurements belongs to. The user is
+ * asked about names that match no indicator.
+ */
 final class SeriesChoice {
     private static final String SKIP = "SKIP";
     private static final String ALL = "ALL";

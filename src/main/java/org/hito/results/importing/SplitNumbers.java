@@ -6,7 +6,10 @@ import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.table.Cell;
 import org.hito.spreadsheet.table.Sheet;
 
-/** Finds values that an unquoted comma may have split: {@code 7,5} in a comma-separated file is two cells. */
+/**
+ * Finds the numbers in an uploaded sheet of measurements that an unquoted decimal comma may have split. In a
+ * comma-separated file, {@code 7,5} is read as two cells.
+ */
 final class SplitNumbers {
     private static final Pattern HEAD = Pattern.compile("\\D*[\\d.]+");
     private static final Pattern TAIL = Pattern.compile("\\d[\\d.]*+[ %)]*");

@@ -32,7 +32,10 @@ import org.hito.spreadsheet.value.NoValue;
 import org.hito.spreadsheet.value.PeriodParts;
 import org.jspecify.annotations.Nullable;
 
-/** Unpivots a table of any supported layout into one entry for each value. */
+/**
+ * Converts an uploaded sheet of measurements into a flat list with one {@link ValueCell} per value. The sheet may have
+ * one value per row, or one column per indicator or period.
+ */
 final class ValueCells {
     static final int MAX_VALUES = Sheet.MAX_LINES;
     private static final Pattern SCALE =

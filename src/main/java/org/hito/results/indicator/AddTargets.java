@@ -14,7 +14,10 @@ import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.TaskForms;
 import org.springframework.core.annotation.Order;
 
-/** Adds targets after the last one of an indicator. Earlier targets stay. */
+/**
+ * Adds targets to an indicator. They must be dated in the future and after its last target. Existing targets are not
+ * changed.
+ */
 @Order(3)
 @CommandRoute(
         name = "add-targets",

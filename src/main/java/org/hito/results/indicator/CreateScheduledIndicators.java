@@ -20,8 +20,9 @@ import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Creates the indicators planned in phase IV when an initiative starts operating. At startup it does the same for
- * initiatives that began operating before Hito had indicators.
+ * Creates an initiative's indicators when it starts operating, from the activities that it scheduled in the last phase
+ * of its creation (phase IV). At startup it does the same for initiatives that began operating before Hito had
+ * indicators.
  */
 @Component
 class CreateScheduledIndicators {

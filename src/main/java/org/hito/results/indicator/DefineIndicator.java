@@ -29,7 +29,10 @@ import org.springframework.http.HttpStatus;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The team of an initiative defines an indicator. */
+/**
+ * Creates an indicator for an initiative, with its targets and, if it is already known, its baseline. The initiative's
+ * director and professionals may do this.
+ */
 @CommandRoute(
         name = "define-indicator",
         summary = "Define an indicator",

@@ -5,7 +5,10 @@ import org.hito.platform.CommunityCalendar;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Stores the result of {@link Indicator#due}, so that the calendar and the task list can find measurements by date. */
+/**
+ * Stores the date on which each indicator's next measurement is due ({@link Indicator#due}), so that the calendar and
+ * the task list can query by date.
+ */
 @Component
 public class MeasurementSchedule {
 

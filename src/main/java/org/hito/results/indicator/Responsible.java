@@ -25,7 +25,7 @@ public class Responsible {
         this.people = people;
     }
 
-    /** Professionals come first, because content and follow-up are their job (Q29). */
+    /** Professionals come first, because content and follow-up are their job. */
     public List<PersonView> of(UUID initiative) {
         List<Team.Member> members = team.of(initiative).stream()
                 .filter(it -> it.role() != TeamRole.SECRETARY)

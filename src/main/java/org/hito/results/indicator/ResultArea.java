@@ -1,6 +1,6 @@
 package org.hito.results.indicator;
 
-/** The area of results that an indicator measures (Q18). */
+/** The area of results that an indicator measures, such as sales, exports or employment. */
 public enum ResultArea {
     SALES,
     EXPORTS,

@@ -11,8 +11,8 @@ import org.hito.platform.EnumParser;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Reads the indicators of the planned activities from the phase IV answers. Activities that name the same indicator share
- * it, with one target each.
+ * Extracts indicator definitions from the form in which an initiative schedules its activities, in the last phase of
+ * its creation (phase IV). Activities that name the same indicator share it, with one target each.
  */
 final class ScheduledIndicators {
 

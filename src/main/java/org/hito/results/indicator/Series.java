@@ -5,7 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The period of an indicator under one baseline. Only measurements of the same series are comparable.
+ * A period in which an indicator is measured against one baseline (starting value), with its targets. A new baseline
+ * starts a new series, and only measurements of the same series are comparable.
  *
  * @param number from 1
  * @param baseline null until it is known

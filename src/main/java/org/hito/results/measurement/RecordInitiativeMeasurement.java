@@ -25,7 +25,10 @@ import org.springframework.util.StringUtils;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Records a measurement in one form, in which the indicator is chosen. {@link RecordMeasurement} applies the rules. */
+/**
+ * Records a measurement from a form in which the user also chooses one of the initiative's indicators. It delegates to
+ * {@link RecordMeasurement}, which applies the rules.
+ */
 @CommandRoute(
         name = "record-initiative-measurement",
         summary = "Record a measurement of one of an initiative's indicators",

@@ -34,7 +34,10 @@ import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The team of an initiative records or corrects a value of an indicator. */
+/**
+ * Records a measured value of an indicator, which may replace a wrong one. The initiative's director and professionals
+ * may do this.
+ */
 @Order(1)
 @CommandRoute(
         name = "record-measurement",

@@ -8,7 +8,8 @@ import org.hito.results.indicator.Baseline;
 import org.hito.results.indicator.Indicator;
 
 /**
- * The values that are plausible in a series. A misread decimal sign, percentage or unit falls outside them.
+ * The range of plausible values for an indicator's measurements. It is used to warn about a value with a misread
+ * decimal separator, percentage or unit.
  *
  * @param upToHundred whether it is a percentage that neither a known value nor a target puts above 100
  */

@@ -5,7 +5,8 @@ import java.time.LocalDate;
 import org.hito.results.measurement.Measurement;
 
 /**
- * The final status of a series that a new baseline replaced, so that its targets remain visible.
+ * The final status of an indicator under an earlier baseline. It is shown after the baseline has been replaced, so that
+ * the results against the old targets remain visible.
  *
  * @param last its last measurement
  * @param expected the expected value on that measurement's date

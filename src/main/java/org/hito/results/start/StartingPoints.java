@@ -19,8 +19,9 @@ import org.springframework.transaction.annotation.Transactional;
 import org.springframework.web.util.UriUtils;
 
 /**
- * Finds and freezes the baselines that a project or action needs before it starts. It uses the baseline of the initiative's
- * indicator with the same name, or else the value stated in the project or plan.
+ * Finds and freezes the indicator baselines (starting values) that a project or an action of an annual plan needs
+ * before it starts. It uses the baseline of the initiative's indicator with the same name, or else the value stated in
+ * the project or plan.
  */
 @Component
 public class StartingPoints {

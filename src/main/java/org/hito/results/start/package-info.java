@@ -1,4 +1,7 @@
-/** The baselines of a project or action, frozen when its execution starts. */
+/**
+ * The starting values (baselines) of the indicators of a project or of an action in an annual plan. They are frozen
+ * when the work starts.
+ */
 @NamedInterface("start")
 @NullMarked
 package org.hito.results.start;

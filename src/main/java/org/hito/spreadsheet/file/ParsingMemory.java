@@ -10,8 +10,9 @@ import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits the total memory of the files being parsed. File size predicts that poorly, so a request waits for a permit once
- * its parsed data grow: four requests may hold medium files, and one of them large files.
+ * Limits the memory used by spreadsheets that are parsed at the same time. File size predicts that poorly, so an HTTP
+ * request waits for a permit once its parsed data grow. Four requests at a time may hold more than 2 MB, and only one
+ * of them more than 8 MB.
  */
 public final class ParsingMemory {
 

@@ -10,9 +10,10 @@ import org.hito.spreadsheet.table.Sheet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Columns that a page shows together. Long runs, such as 110 months or the empty columns of a contact export, are folded.
+ * A group of spreadsheet columns on the page where the user maps columns to import fields. Long runs, such as 110
+ * months or the empty columns of a contact export, are shown collapsed.
  *
- * @param foldedAs the title under which the columns are folded; null for those that are always shown
+ * @param foldedAs the title under which the columns are collapsed; null for those that are always shown
  */
 public record ColumnGroup(@Nullable Message foldedAs, List<Column> columns) {
 

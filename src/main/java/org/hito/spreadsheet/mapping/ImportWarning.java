@@ -5,13 +5,13 @@ import org.hito.platform.ApiWarning;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An assumption about a file, or a part of it that was not used.
+ * A warning from a spreadsheet import: an assumption that was made about the file, or a part of it that was not used.
  *
  * @param code a stable constant; more may be added
  * @param sheet its name, if the warning is about one sheet
  * @param columns their letters
  * @param rows their numbers, counted from 1
- * @param question the key with which the parameter {@code answer} settles it
+ * @param question the key under which a client can replace the assumption, in the request parameter {@code answer}
  * @param options the possible answers
  */
 public record ImportWarning(

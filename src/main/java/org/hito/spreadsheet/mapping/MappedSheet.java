@@ -27,7 +27,10 @@ import org.hito.spreadsheet.value.SwappedDates;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.i18n.LocaleContextHolder;
 
-/** A sheet whose columns are assigned to the fields of a target. Columns are counted from 0. */
+/**
+ * An uploaded sheet whose columns have been mapped to the fields of an {@link ImportTarget}. Importers read its cells
+ * by field. Columns are counted from 0.
+ */
 public final class MappedSheet {
 
     private static final String COLUMN = "column";

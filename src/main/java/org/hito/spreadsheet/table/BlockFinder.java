@@ -15,7 +15,10 @@ import org.hito.form.typed.DayParser;
 import org.hito.form.typed.PeriodKind;
 import org.hito.spreadsheet.table.Sheet.Line;
 
-/** Divides a sheet where its headings start again, or else at its subtitles. */
+/**
+ * Finds the tables that are stacked one below the other in a sheet. It splits the sheet where its headings repeat, or
+ * else at its subtitles.
+ */
 final class BlockFinder {
 
     private static final int MAX_BLOCKS = 1_500;

@@ -10,8 +10,8 @@ import org.hito.platform.BadInput;
 import org.hito.spreadsheet.table.Sheet.Line;
 
 /**
- * Finds the rows that form the headings. It starts at the row with the most known headings, and adds a neighbouring row only if the
- * layout shows that the two belong together.
+ * Finds the rows of a sheet that hold its column headings. It starts at the row with the most headings that the
+ * importer recognises, and adds a neighbouring row only if the layout shows that the two belong together.
  */
 final class HeadingRows {
 

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.hito.spreadsheet.table.Sheet.Line;
 
-/** Turns heading rows into one heading for each column. */
+/** Joins the heading rows of a sheet into one heading per column, such as "2024 I" from a year above a quarter. */
 final class Headings {
 
     private Headings() {}

@@ -13,7 +13,7 @@ import org.hito.platform.BadInput;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The table in a sheet.
+ * The table found in one sheet of a spreadsheet: its column headings, its data rows and the parts that were ignored.
  *
  * @param header one heading for each column, joined from the heading rows; empty for a column that has none
  * @param headingRows from the top, with each group heading filled in across its columns

@@ -5,7 +5,8 @@ import org.hito.spreadsheet.mapping.ImportSchema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One kind of spreadsheet import. {@link Imports} runs the steps up to the preview; the importer previews and confirms.
+ * One kind of spreadsheet import, such as that of measurements. {@link Imports} reads the files and maps their columns;
+ * the implementation then previews the data and stores them when the user confirms.
  *
  * <p>The {@code scope} is the record that receives the data, such as an initiative. It is null if there is none.
  */

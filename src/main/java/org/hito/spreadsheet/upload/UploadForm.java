@@ -9,7 +9,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.ui.Model;
 
-/** Handles the form of the fragment {@code spreadsheet/parts :: upload} for an importer's controller. */
+/**
+ * Handles the submitted upload form of a spreadsheet import (the template fragment
+ * {@code spreadsheet/parts :: upload}). The controllers of the importers delegate to it.
+ */
 @Component
 public class UploadForm {
 

@@ -13,7 +13,10 @@ import org.hito.spreadsheet.table.Cell;
 import org.hito.spreadsheet.table.NamedCurrency;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the numbers of a column with one decimal sign. A cell that contradicts that sign is an error. */
+/**
+ * Parses the numbers of a spreadsheet column, using the same decimal separator for all its cells. A cell that
+ * contradicts that separator is an error.
+ */
 public final class NumberColumn {
 
     public static final int DECIMALS = 2;

@@ -20,7 +20,10 @@ import org.hito.form.typed.PeriodParser;
 import org.hito.platform.NameNormaliser;
 import org.hito.spreadsheet.table.Cell;
 
-/** Joins a period that is spread over several cells into one cell, which a {@link DateColumn} then reads. */
+/**
+ * Joins a date or period that a spreadsheet spreads over several cells, such as a year and a month, into one cell that
+ * a {@link DateColumn} can parse.
+ */
 public final class PeriodParts {
 
     /** Separates parts that do not form a period. */

@@ -22,7 +22,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.util.LinkedMultiValueMap;
 import org.springframework.util.MultiValueMap;
 
-/** Counts the firms that initiatives served in a period, and reads their indicators at its end. */
+/**
+ * Loads the results of initiatives for a funder's statement: the number of firms that each served in the statement's
+ * period, and its indicator values at the end of that period.
+ */
 @Component
 class InitiativeOutcomes {
 

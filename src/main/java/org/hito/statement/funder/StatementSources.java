@@ -18,7 +18,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.util.LinkedMultiValueMap;
 import org.springframework.util.MultiValueMap;
 
-/** Loads data for a funder's statement: the money that was released to projects at their gates, and the evidence files. */
+/**
+ * Loads data for a funder's statement (the report on how its contributions were used): the money released to projects
+ * at their stage reviews, and the evidence files.
+ */
 @Component
 class StatementSources {
 

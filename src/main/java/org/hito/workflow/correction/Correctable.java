@@ -8,8 +8,8 @@ import org.hito.workflow.task.TaskForms;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A type of record that can also be corrected, in the form with which it was entered. A bean of this type gets the page and the API
- * route {@code /records/<type>/<id>/correct}.
+ * A type of record that users can correct as well as annul, in the form with which it was entered. A bean of this type
+ * gets the page and the API route {@code /records/<type>/<id>/correct}.
  */
 public interface Correctable<R> extends Annullable<R> {
 

@@ -6,7 +6,8 @@ import org.hito.platform.Cursor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An open record with a due date.
+ * A due date that does not belong to a process task, such as that of a to-do or a measurement. The calendar and the
+ * task list show it.
  *
  * @param kind the {@link DeadlineSource#kind} that declares it
  * @param path a page about it that the current user may open

@@ -20,7 +20,10 @@ import org.camunda.bpm.model.dmn.instance.InputExpression;
 import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 import org.springframework.stereotype.Component;
 
-/** Collects the variable names that a chamber's conditions and decision tables read, across all its processes. */
+/**
+ * Checks whether the BPMN conditions and decision tables that a chamber has customised read any of the given variables,
+ * in any of its processes.
+ */
 @Component
 public class ConditionInputs {
 

@@ -10,7 +10,10 @@ import org.hito.workflow.region.RegionModels;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** The English texts of models and forms as of one deployment, so that running work keeps its texts when a region changes them. */
+/**
+ * Looks up the English texts of BPMN models and forms as they were in a given Camunda deployment. Running processes
+ * therefore keep their texts when a chamber changes them.
+ */
 @Component
 public class DeployedTexts {
 

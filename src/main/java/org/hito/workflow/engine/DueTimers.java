@@ -14,8 +14,8 @@ import org.camunda.bpm.engine.impl.pvm.process.ActivityImpl;
 import org.camunda.bpm.engine.impl.util.ClockUtil;
 
 /**
- * Timer job handlers that re-evaluate the due date before firing, because the engine holds only a copy of the aggregate's
- * date. Repeating timers and jobs run by hand are not checked.
+ * Camunda job handlers that recalculate a timer's due date before firing it. The engine holds only a copy of that date,
+ * and the original in Hito's records may have changed. Repeating timers and jobs run by hand are not checked.
  */
 final class DueTimers {
 

@@ -1,4 +1,7 @@
 package org.hito.workflow.engine;
 
-/** Marks a bean that a model may call in an expression by the bean's name, besides the delegates of {@code *.process}. */
+/**
+ * Marks a Spring bean that expressions in BPMN models may call by its name. The delegates in {@code process} packages
+ * are callable without this marker.
+ */
 public interface ModelBean {}

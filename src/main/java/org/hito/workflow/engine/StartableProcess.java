@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One version of a chamber's own process that people start with a form.
+ * One deployed version of a chamber-defined BPMN process that users start by submitting a form.
  *
  * @param starters the roles and group keys that may start it
  */

@@ -14,7 +14,10 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
-/** Publishes {@link StartableProcess.Ended} when a process that has starter groups ends. */
+/**
+ * A Camunda plugin that publishes {@link StartableProcess.Ended} when a process that users start with a form ends. It
+ * recognises such a process by its candidate starter groups.
+ */
 @Component
 @Order(Ordering.DEFAULT_ORDER + 4)
 class StartableProcessPlugin extends AbstractCamundaConfiguration {

@@ -14,7 +14,10 @@ import org.hito.workflow.region.RequestModel;
 import org.hito.workflow.region.TaskAssignment;
 import org.springframework.stereotype.Component;
 
-/** The processes that people start with a form. Each is read once, because a deployed model never changes. */
+/**
+ * Lists the chamber-defined BPMN processes that users start by submitting a form. The list is cached per deployment,
+ * because a deployed model never changes.
+ */
 @Component
 public class StartableProcesses {
 

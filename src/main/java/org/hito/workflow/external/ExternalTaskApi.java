@@ -14,7 +14,10 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The calls of Camunda 7's REST API that its external task clients need. */
+/**
+ * Implements the endpoints of Camunda 7's REST API that its external task clients need, so that workers outside Hito
+ * can fetch and complete tasks.
+ */
 @RestController
 @RequestMapping("/api/engine/external-task")
 @ApiTag(ApiSubject.EXTERNAL_TASKS)

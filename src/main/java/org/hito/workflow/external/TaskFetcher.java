@@ -18,7 +18,10 @@ import org.hito.workflow.region.ExternalStep;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Locks tasks for a worker. An idle poll runs one query and writes nothing. */
+/**
+ * Fetches and locks Camunda external tasks for a worker outside Hito. A poll that finds no task runs one query and
+ * writes nothing.
+ */
 @Component
 class TaskFetcher {
 

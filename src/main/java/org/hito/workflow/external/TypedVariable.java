@@ -14,7 +14,10 @@ import org.hito.platform.BadInput;
 import org.hito.workflow.region.OwnVariables;
 import org.jspecify.annotations.Nullable;
 
-/** A variable in Camunda's JSON. Without a type, the JSON value determines it. */
+/**
+ * A process variable in the JSON format of Camunda's REST API, as exchanged with external task workers. If its type is
+ * missing, the JSON value determines it.
+ */
 record TypedVariable(@Nullable String type, @Nullable Object value, @Nullable Map<String, Object> valueInfo) {
 
     static final DateTimeFormatter DATE_FORMAT = DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSZ", Locale.ROOT);

@@ -20,7 +20,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Applies what a worker reports about a task. One transaction locks, validates, writes the audit entry and advances the process. */
+/**
+ * Applies what a worker outside Hito reports about a Camunda external task: completion, failure, a BPMN error or a
+ * change of its lock. One transaction locks the rows, validates, writes the audit entry and advances the process.
+ */
 @Component
 @Transactional
 class WorkerReports {

@@ -14,7 +14,8 @@ import org.hito.workflow.region.OwnVariables.Kind;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A worker's variables after the output mapping. Only the results that the model declares reach the engine.
+ * The variables that an external task worker has returned, after the task's output mapping. Only the results that the
+ * BPMN model declares reach the engine.
  *
  * @param ignored the names of the other variables
  */

@@ -24,7 +24,10 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** An administrator changes the name and members of a task group. The group's open tasks move to the new members. */
+/**
+ * Changes the name and members of a user group to which tasks can be assigned. The group's open tasks move to the new
+ * members. Only administrators may do this.
+ */
 @Order(2)
 @CommandRoute(
         name = "define-task-group",

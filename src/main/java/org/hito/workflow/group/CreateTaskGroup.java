@@ -21,7 +21,10 @@ import org.hito.workflow.task.FormPrefill;
 import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpStatus;
 
-/** An administrator creates a group. Open tasks that name its key move to its members. */
+/**
+ * Creates a user group to which BPMN models can assign tasks. Open tasks that already name its key move to its members.
+ * Only administrators may do this.
+ */
 @Order(1)
 @CommandRoute(
         name = "define-task-group",

@@ -11,7 +11,10 @@ import org.hito.workflow.assignment.TaskGroup;
 import org.hito.workflow.assignment.TaskGroups;
 import org.springframework.http.HttpStatus;
 
-/** An administrator deletes a task group. Tasks that are left without an assignee go to the director of their initiative. */
+/**
+ * Deletes a user group to which tasks can be assigned. Tasks that are left without an assignee go to the director of
+ * their initiative. Only administrators may do this.
+ */
 @CommandRoute(
         name = "delete-task-group",
         summary = "Delete a group",

@@ -19,7 +19,10 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Finds process instances and steps that were changed, deleted or inserted outside Hito. */
+/**
+ * Compares Camunda's process history with the audit log, to find process instances and steps that were changed, deleted
+ * or inserted outside Hito.
+ */
 @Component
 public class HistoryCheck {
 

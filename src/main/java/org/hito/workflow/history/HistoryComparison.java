@@ -14,7 +14,10 @@ import org.hito.workflow.history.HistoryMismatch.Tree;
 import org.hito.workflow.history.LoggedHistory.Logged;
 import org.jspecify.annotations.Nullable;
 
-/** Compares stored history rows with the rows that follow from the audit log. */
+/**
+ * Detects tampering with Camunda's process history. It rebuilds the expected history rows from the audit log, and
+ * compares them with the stored rows.
+ */
 final class HistoryComparison {
 
     private record Key(String process, String id) {

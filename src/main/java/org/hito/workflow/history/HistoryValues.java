@@ -15,8 +15,9 @@ import org.hito.audit.AuditLog.EngineRow;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values of a history row as the audit log records them: every column that a diagram, a table of times or a proof reads.
- * The field names are stored in the audit log, so they never change. An empty string represents null.
+ * Converts Camunda's history events to the field values that the audit log records, so that tampering with the history
+ * can be detected. It covers every column that diagrams, step durations and files for auditors read. The field names
+ * are stored in the audit log, so they never change. An empty string represents null.
  */
 public final class HistoryValues {
 

@@ -31,8 +31,9 @@ import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Reads the answers that a process needs from the submitted forms. The engine stores no copy, so an answer is still available in a later round
- * or after a migration, and an erasure leaves nothing behind.
+ * Reads the form answers that the conditions and decision tables of a BPMN process need, from the stored forms. Camunda
+ * keeps no copy, so an answer is still available when a phase is repeated or a process is migrated, and erasing it
+ * leaves nothing in the engine.
  */
 @Component
 public class ProcessAnswers {

@@ -18,7 +18,10 @@ import org.hito.workflow.task.TaskScope;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Evaluates the input mapping of an external task. Its values are all that a worker learns of the process's data. */
+/**
+ * Evaluates the input mapping of a Camunda external task. The resulting variables are the only process data that the
+ * worker outside Hito receives.
+ */
 @Component
 public class WorkerInputs {
 

@@ -20,8 +20,9 @@ import org.camunda.bpm.model.bpmn.instance.TimerEventDefinition;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 
 /**
- * The steps that a migrated instance still has to catch up on: the tasks to be done, the conditions and tables that wait for
- * their answers, and the loops that those can choose. Everything else before the current step is skipped.
+ * Plans which earlier steps a process instance must still do after it is migrated to a BPMN model that added them. The
+ * plan holds those tasks, the conditions and decision tables that wait for their answers, and the loops that these can
+ * choose. Everything else before the current step is skipped.
  */
 final class CatchUpPlan {
 

@@ -24,7 +24,10 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Runs the engine's own migration of one instance, corrects its timers and records the change of definition. */
+/**
+ * Switches one process instance to the latest version of its BPMN model with Camunda's migration API. It then corrects
+ * the instance's timers and writes the change to the audit log.
+ */
 @Component
 class DefinitionSwitch {
 

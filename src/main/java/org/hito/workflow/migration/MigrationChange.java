@@ -1,7 +1,8 @@
 package org.hito.workflow.migration;
 
 /**
- * One effect of a migration.
+ * One effect of migrating an initiative to new process models, such as an added task or a changed due date, described
+ * for the user.
  *
  * @param element the id of a diagram element, or the key of a process
  * @param text names steps and people, but never the content of a form

@@ -15,7 +15,10 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 
-/** Finds the stored answers that a new model reads and cannot use, because their question has changed. */
+/**
+ * Finds, during a process migration, the stored form answers that the new BPMN model reads but cannot use, because the
+ * type or the options of their field have changed.
+ */
 @Component
 class OutdatedAnswers {
 

@@ -9,7 +9,10 @@ import org.hito.workflow.region.TaskAssignment;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Finds the running process instances of initiatives, apart from requests. */
+/**
+ * Finds the running process instances of initiatives, for migrating them to new models. Requests (runs of
+ * chamber-defined processes) are left out, because they are never migrated.
+ */
 @Component
 public class RunningInstances {
 

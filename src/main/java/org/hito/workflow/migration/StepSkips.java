@@ -21,7 +21,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Moves a running process past user tasks that were done outside Hito. Each leaves a waiver, which the council sees. */
+/**
+ * Moves a running process past user tasks that were done outside Hito. Each skipped task is recorded as a
+ * {@link StepWaiver}, which the council sees.
+ */
 @Component
 public class StepSkips {
 

@@ -4,7 +4,8 @@ import java.time.Instant;
 import java.util.UUID;
 
 /**
- * A new step that a migrated initiative does not have to do.
+ * The record that an initiative does not have to do a step of its process, with the reason. For example, a new model
+ * added the step before the initiative's current position, or it was done outside Hito.
  *
  * @param step its name in the model
  */

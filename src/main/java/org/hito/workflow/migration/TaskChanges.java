@@ -25,7 +25,10 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Brings open tasks and their drafts up to date after a migration, and says how they differ. */
+/**
+ * Updates an initiative's open tasks and their form drafts after a migration to new process models, and reports what
+ * has changed about them.
+ */
 @Component
 class TaskChanges {
 

@@ -23,8 +23,9 @@ import org.w3c.dom.NamedNodeMap;
 import org.w3c.dom.Node;
 
 /**
- * Checks every element, attribute and expression of a BPMN file against {@code region/allowed-bpmn.properties}. Code and expressions that are
- * not permitted are errors. Anything else that is not listed is a warning, because a folder could contain it in an earlier release.
+ * Checks every element, attribute and expression of a chamber's BPMN file against
+ * {@code region/allowed-bpmn.properties}. Code and expressions that are not permitted are errors. Anything else that is
+ * not listed is only a warning, because earlier versions of Hito accepted it in a chamber's folder of models.
  */
 final class BpmnAllowList {
 

@@ -7,7 +7,10 @@ import org.camunda.bpm.impl.juel.SimpleContext;
 import org.camunda.bpm.impl.juel.jakarta.el.ELException;
 import org.camunda.bpm.impl.juel.jakarta.el.ExpressionFactory;
 
-/** Evaluates conditions with the engine's own expression language. They must have passed the {@link BpmnAllowList}. */
+/**
+ * Evaluates BPMN conditions outside the engine, with Camunda's expression language (JUEL). They must have passed the
+ * {@link BpmnAllowList}.
+ */
 final class Conditions {
 
     private static final ExpressionFactory JUEL = new ExpressionFactoryImpl();

@@ -11,8 +11,8 @@ import org.camunda.bpm.model.bpmn.instance.camunda.CamundaProperties;
 import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 
 /**
- * Validates the call activities that call a chamber-defined process. They must not call a request, and need no variable
- * mappings to share form answers, because Hito passes the business key.
+ * Validates the BPMN call activities that call a chamber-defined process. They must not call a request (a process that
+ * users start with a form). They need no variable mappings to share form answers, because Hito passes the business key.
  */
 final class CustomCallActivityCheck {
 

@@ -18,7 +18,8 @@ import org.camunda.bpm.model.bpmn.instance.camunda.CamundaProperties;
 import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 
 /**
- * What a model exchanges with the worker of one external task.
+ * The inputs, outputs and error codes that a BPMN model declares for one external task, which a worker outside Hito
+ * performs.
  *
  * @param inputs by the name that the worker sees: a text with placeholders such as <code>${amount}</code>
  * @param outputs by the name that conditions read: a placeholder for the worker's variable

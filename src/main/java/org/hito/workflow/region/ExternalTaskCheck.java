@@ -10,7 +10,9 @@ import org.camunda.bpm.model.bpmn.instance.BoundaryEvent;
 import org.camunda.bpm.model.bpmn.instance.ErrorEventDefinition;
 import org.camunda.bpm.model.bpmn.instance.ServiceTask;
 
-/** Checks external tasks with their mappings and error events. */
+/**
+ * Validates the external tasks in a chamber's BPMN model, with their input and output mappings and their error events.
+ */
 final class ExternalTaskCheck {
 
     private static final Pattern EXPRESSION = Pattern.compile("[$#]\\{");

@@ -11,7 +11,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.camunda.bpm.model.bpmn.instance.Process;
 
-/** Checks that a chamber's new files and request types have unique names, and that a process uses each file. */
+/**
+ * Validates the model and form files that a chamber has added. Their names, and those of the processes that users can
+ * start, must be unique. It also reports files that no process uses.
+ */
 final class FileCheck {
 
     private FileCheck() {}

@@ -7,7 +7,7 @@ import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.IntermediateThrowEvent;
 import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
 
-/** Checks that each link event that throws has exactly one that catches. */
+/** Checks that each throwing link event in a BPMN model has exactly one matching catch event. */
 final class LinkCheck {
 
     private LinkCheck() {}

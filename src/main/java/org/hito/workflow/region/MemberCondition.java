@@ -11,8 +11,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A question about every answer to a {@link MemberStep}, written {@code all(verdict == 'YES')} or {@code any(objects)}.
- * The expression language has no such functions, so each is rewritten to a variable whose name encodes it.
+ * A BPMN condition on the answers that all members of a group gave in a {@link MemberStep}, written
+ * {@code all(verdict == 'YES')} or {@code any(objects)}. The expression language has no such functions, so each call is
+ * rewritten to a variable whose name encodes it.
  *
  * @param test the text between the parentheses, which is evaluated for each member's answers
  */

@@ -10,7 +10,10 @@ import org.camunda.bpm.model.bpmn.instance.Activity;
 import org.camunda.bpm.model.bpmn.instance.MultiInstanceLoopCharacteristics;
 import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
 
-/** Checks multi-instance activities, and the conditions that read the answers of a {@link MemberStep}. */
+/**
+ * Validates the multi-instance activities in a chamber's BPMN model, and the conditions that read the answers of a
+ * {@link MemberStep} (a task that every member of a group completes).
+ */
 final class MemberStepCheck {
 
     /** The collection of the standard votes and opinions. */

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 
 /**
- * A problem in one of a chamber's files.
+ * A problem that validation found in a BPMN model, form or decision table that a chamber has customised.
  *
  * @param element the id of the element or field; empty if the problem concerns the whole file
  * @param key the message, without its prefix {@code model-check.}

@@ -15,7 +15,10 @@ import org.camunda.bpm.model.bpmn.instance.CallActivity;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 
-/** Finds the forms of other processes whose answers a process can read: earlier ones, and those that it calls. */
+/**
+ * Finds the forms of other BPMN processes whose answers a given process can read: those submitted before it starts, and
+ * those in the processes that it calls.
+ */
 final class OtherForms {
 
     private static final String REGISTRATION = "register-initiative";

@@ -31,7 +31,10 @@ import org.hito.form.FormOption;
 import org.hito.form.FormSchema;
 import org.hito.form.UnsupportedFormSchemaException;
 
-/** The variables that a chamber adds to one process: the form answers that it reads, and the results of its own tables and external tasks. */
+/**
+ * The variables that a chamber's customisation adds to one BPMN process: the form answers that the process reads, and
+ * the results of the chamber's decision tables and external tasks.
+ */
 public final class OwnVariables {
 
     public enum Kind {

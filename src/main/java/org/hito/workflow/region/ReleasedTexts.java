@@ -8,7 +8,10 @@ import java.util.stream.Collectors;
 import org.hito.platform.Sha256;
 import org.springframework.core.io.ClassPathResource;
 
-/** Recognises the Spanish texts of released models and forms, so that a regional copy keeps its English after Hito rewords them. */
+/**
+ * Recognises the Spanish texts that released versions of Hito shipped in their models and forms. A chamber's copy of
+ * such a file then keeps its English translation after Hito rewords the Spanish.
+ */
 final class ReleasedTexts {
 
     static final String FILE = "region/released-texts.txt";

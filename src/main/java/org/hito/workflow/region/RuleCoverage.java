@@ -12,7 +12,10 @@ import java.util.stream.Stream;
 import org.hito.workflow.region.DmnTable.Column;
 import org.jspecify.annotations.Nullable;
 
-/** Finds overlaps and gaps among the rules of a table, by trying a value at and beside every constant of each column. */
+/**
+ * Finds overlaps and gaps among the rules of a DMN decision table, by trying values at and around every constant of
+ * each input column.
+ */
 final class RuleCoverage {
 
     /** Smaller than the difference between any two constants. */

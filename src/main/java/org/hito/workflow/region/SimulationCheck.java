@@ -21,7 +21,10 @@ import org.hito.workflow.region.FlowIndex.Node;
 import org.hito.workflow.region.ProcessSimulation.Report;
 import org.hito.workflow.region.ProcessSimulation.Succession;
 
-/** Simulates a changed model beside the shipped one. Every path must work, and must pass the standard steps in the standard order. */
+/**
+ * Validates a chamber's customised BPMN model by simulating both it and Hito's standard model. Every path must be able
+ * to run, and must pass the {@link StandardSteps} in the same order as in the standard model.
+ */
 final class SimulationCheck {
 
     private final String file;

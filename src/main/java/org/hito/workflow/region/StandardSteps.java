@@ -23,9 +23,9 @@ import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 
 /**
- * Finds the standard steps of a BPMN model: those that run Hito's own code, forms, messages and dates. They work only in
- * their standard order, because the domain objects behind them reject other transitions. Apart from funding, the
- * questionnaires of a phase are not among them.
+ * Finds the standard steps of a BPMN model: those that use Hito's own code, forms, messages and dates. They work only
+ * in their standard order, because the domain objects behind them reject other transitions. The questionnaires of an
+ * initiative's creation phases do not count as standard steps, except the one on funding.
  */
 final class StandardSteps {
 

@@ -11,11 +11,12 @@ import org.springframework.core.io.ClassPathResource;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The variables that Hito's code gives to a process, each with the values that the simulation tries.
+ * The process variables that Hito's code sets, each with the values to try when a BPMN model is validated by
+ * simulation. They are loaded from {@code region/step-results.json}.
  *
- * @param starts by process id
+ * @param starts the variables set when a process starts, by process id
  * @param entries by process id, the elements at which an imported initiative or project can start
- * @param steps by element id, or else by {@link StandardSteps#behaviour}
+ * @param steps the variables that each step sets, by element id, or else by {@link StandardSteps#behaviour}
  * @param verdicts by process id, the forms whose answers Hito's own check of the phase reads
  */
 record StepResults(

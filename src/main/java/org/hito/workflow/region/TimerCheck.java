@@ -13,7 +13,7 @@ import org.camunda.bpm.model.bpmn.instance.SubProcess;
 import org.camunda.bpm.model.bpmn.instance.TimerEventDefinition;
 import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 
-/** Checks timers and the reminders that they trigger. */
+/** Validates the timers in a chamber's BPMN model, and the reminder tasks that they trigger. */
 final class TimerCheck {
 
     private static final int MAX_REPETITIONS = 100;

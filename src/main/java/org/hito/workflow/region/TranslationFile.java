@@ -12,7 +12,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Reads and writes a release's English texts, which are properties files in UTF-8. */
+/**
+ * Reads and writes the English translations of a chamber's customised models and forms, which are properties files in
+ * UTF-8.
+ */
 public final class TranslationFile {
 
     private TranslationFile() {}

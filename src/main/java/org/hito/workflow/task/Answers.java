@@ -13,7 +13,10 @@ import org.hito.platform.CommunityCalendar;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The individually valid answers of a form, for checks across fields. Missing and rejected answers are left out. */
+/**
+ * The submitted values of a form that passed validation field by field. It is the input for checks that compare several
+ * fields. Missing and rejected values are left out.
+ */
 public record Answers(ObjectNode data) {
 
     /** A date field's property; {@link #HAPPENED} means that the date must not be in the future. */

@@ -8,7 +8,8 @@ import org.hito.form.FormValue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A completed or waived step that a chamber has added, as shown to deciders. A waived step has its reason as the only value.
+ * A completed or waived process step with its form answers, formatted for display, for example to the people who decide
+ * on the work. A waived step has its reason as the only value.
  *
  * @param author null for a waived step
  */

@@ -12,12 +12,12 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A submitted form.
+ * The stored answers of one submission of a task's form.
  *
  * @param partOf see {@link TaskScopes#partOf}
- * @param element kebab form of the element whose task it was
+ * @param element the id of the task's BPMN element, in kebab case
  * @param perMember whether each member of a group answers this form
- * @param deployment where the schema of that version is found
+ * @param deployment the Camunda deployment that holds this version of the form's schema
  */
 public record FormEntry(
         UUID id,

@@ -24,7 +24,10 @@ import org.springframework.web.multipart.MultipartFile;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Adds pasted or uploaded rows to the grids of a form page. They are validated with the form, like typed rows. */
+/**
+ * Adds rows from pasted text or an uploaded spreadsheet to the editable tables (grids) of a form page. They are
+ * validated with the form, like typed rows.
+ */
 @Component
 class FormGrids {
 

@@ -10,8 +10,8 @@ import org.hito.platform.Permission;
 import org.springframework.core.ResolvableType;
 
 /**
- * Prefills and validates a task's form, and applies its submission. A form without a handler is simply stored as an entry of
- * the dossier.
+ * Prefills and validates a task's form, and applies its submission. If a form has no handler, its answers are only
+ * stored.
  *
  * @param <F> a record named after the form, whose components are the form's keys
  */

@@ -3,7 +3,10 @@ package org.hito.workflow.task;
 import java.util.Collection;
 import java.util.UUID;
 
-/** Working groups to which a person belongs; implemented by the module that owns them. The role in a model is {@code group}. */
+/**
+ * Looks up the working groups of a person and the members of a working group, for tasks that a BPMN model assigns to
+ * the role {@code group}. The module that owns working groups implements it.
+ */
 public interface GroupsOfPerson {
 
     Collection<UUID> groupsOf(UUID person);

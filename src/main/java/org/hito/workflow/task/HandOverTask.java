@@ -19,7 +19,10 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Hands an unclaimed task, or one's own, over to a colleague in its audience. The audience stays the same. */
+/**
+ * Assigns a task to a colleague who may also do it. The task must be unclaimed or the current user's own. The set of
+ * people who may do it stays the same.
+ */
 @Component
 public class HandOverTask {
 

@@ -11,8 +11,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /**
- * Finds overdue open tasks for reminders. Tasks on hold are never overdue, and ballots are left out because their round
- * sends the reminders.
+ * Finds overdue open tasks for reminders. Tasks on hold are never overdue. The tasks in which council members vote or
+ * give an opinion are left out; a council vote sends its own reminders.
  */
 @Component
 public class LateTasks {

@@ -8,7 +8,10 @@ import org.hito.platform.past.AsOfReader;
 import org.hito.workflow.deadline.Deadlines;
 import org.springframework.stereotype.Component;
 
-/** Counts the rows of the list of pending work, which are tasks and deadlines. Every page shows the count, so it takes one statement. */
+/**
+ * Counts the current user's pending tasks and deadlines for the navigation menu. Every page shows the count, so it uses
+ * a single SQL statement.
+ */
 @Component
 class PendingCount implements OpenTaskCounter {
 

@@ -36,8 +36,8 @@ import org.springframework.web.multipart.MultipartRequest;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Shows and processes the page of a start form, including uploads. It works without JavaScript and keeps the input after a
- * rejection.
+ * Shows and processes the page of a start form: a form that runs a command or starts a process, and belongs to no task.
+ * It handles uploads, works without JavaScript and keeps the input after a rejection.
  */
 @Component
 public class StartFormPage {

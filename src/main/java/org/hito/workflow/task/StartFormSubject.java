@@ -7,7 +7,8 @@ import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The record that a form for starting a process was opened for. A separate draft of the form is saved for each one.
+ * Identifies the record for which a start form (a form that belongs to no task) was opened. A separate draft of the
+ * form is saved for each record.
  *
  * @param about the initiative, body or firm that the form was opened for, or null for the community
  * @param chosen a record, such as a firm, that was chosen before opening the form, or null

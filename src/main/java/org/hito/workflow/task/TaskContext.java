@@ -22,10 +22,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
- * Loads the earlier form answers and files that are shown to the assignee of an open task, and grants read access to them. A
- * task that the chamber has assigned shows the whole phase, year, founding, project or request, and gives no other access to
- * the initiative. A decision task shows the steps that the chamber added. A repeated or added step shows the steps that led
- * to it.
+ * Loads the earlier form answers and files that are shown beside an open task, and lets its assignee read them. If the
+ * chamber's model chose the assignee, they see all answers about the task's subject (such as a phase or a project), but
+ * get no other access to the initiative. A decision task shows the steps that the chamber added to the process. A
+ * repeated or added task shows the steps that led to it.
  */
 @Component
 public class TaskContext implements ReadGrant {

@@ -10,7 +10,7 @@ import org.hito.workflow.engine.TaskAssignments;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
-/** Moves open tasks to their current holders after a group or an account has changed. */
+/** Recalculates who may do open tasks after a user group, an initiative's team or a user account has changed. */
 @Component
 class TaskRerouting {
 

@@ -7,13 +7,16 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The context of a process's tasks: their initiative, their due date, and the initiative or council to which each role
- * refers.
+ * The data needed to assign and schedule the tasks of a process: their initiative, their due date, and the initiative
+ * or council to which each role refers.
  *
  * @param due when they should be done, or null
- * @param holders the id after the {@code @} of each role: the initiative for the director, the council for the chair
- * @param sitting the one person who does a seat's task, by seat; any other seat's task goes to its current holder
- * @param requester who made the request that the process runs, or null. This person holds only the steps of the requester
+ * @param holders by role, the id of the record that it refers to: the initiative for the director, the council for the
+ *     chair
+ * @param sitting by council seat, the one person who does that seat's task; the task of any other seat goes to its
+ *     current holder
+ * @param requester who started the process, if it is a chamber-defined request; otherwise null. This person gets only
+ *     the tasks that are assigned to the requester
  */
 public record TaskScope(
         @Nullable UUID initiative,

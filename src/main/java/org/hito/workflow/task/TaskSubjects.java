@@ -8,8 +8,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Supplies the subjects of a process's tasks, if they are more specific than an initiative or project. The module that owns
- * the process implements it.
+ * Supplies a short text that says what a task is about, where that is more specific than its initiative or project. The
+ * module that owns the task's process implements it.
  */
 public interface TaskSubjects {
 

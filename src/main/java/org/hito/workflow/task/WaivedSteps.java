@@ -3,7 +3,7 @@ package org.hito.workflow.task;
 import java.time.Instant;
 import java.util.List;
 
-/** Supplies the steps of a record that were waived instead of done. */
+/** Supplies the process steps that were waived instead of done, for the record with a given business key. */
 public interface WaivedSteps {
 
     record Waived(String step, String grounds, Instant at) {}

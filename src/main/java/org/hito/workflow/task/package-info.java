@@ -1,6 +1,7 @@
 /**
- * Open tasks for a person with their forms, drafts and entries, kept as a projection in the transaction of the engine. It
- * knows no business rule: forms with one have a {@link org.hito.workflow.task.FormHandler}.
+ * Users' tasks with their forms, drafts and submitted answers. Hito keeps its own copy of Camunda's tasks, updated in
+ * the engine's transaction. This package contains no business rules: a form that needs them has a
+ * {@link org.hito.workflow.task.FormHandler}.
  */
 @NamedInterface("task")
 @NullMarked

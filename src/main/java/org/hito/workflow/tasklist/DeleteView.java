@@ -6,7 +6,10 @@ import org.hito.command.None;
 import org.hito.platform.Permission;
 import org.springframework.http.HttpStatus;
 
-/** Deletes one of the user's views. The page keeps the filter, so that it can be saved again. */
+/**
+ * Deletes one of the current user's saved filters of the task list. The page keeps the filter applied, so that it can
+ * be saved again.
+ */
 @CommandRoute(
         name = "delete-view",
         summary = "Delete one of your saved views",

@@ -4,7 +4,7 @@ import java.time.LocalDate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One line of pending work.
+ * One row of a user's task list: either a process task or a deadline.
  *
  * @param type TASK or the kind of a deadline, such as ACTION; more values may be added
  * @param about the initiative, and for a task also its subject and project

@@ -15,7 +15,7 @@ import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 
-/** Saves a filter under a name. It replaces the user's view of the same name. */
+/** Saves a filter of the task list under a name. It replaces the current user's saved filter of the same name. */
 @CommandRoute(
         name = "save-view",
         summary = "Save a filter of your pending work under a name",

@@ -10,7 +10,10 @@ import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Stores the current user's views. They are personal preferences, so the audit log does not record them. */
+/**
+ * Stores the current user's saved filters of the task list. They are personal preferences, so the audit log does not
+ * record them.
+ */
 @Component
 public class SavedViews implements SubjectLoader<SavedView> {
 

@@ -21,7 +21,9 @@ import org.hito.platform.Permission;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 
-/** A team member writes a comment. Mentioned colleagues are notified. */
+/**
+ * Adds a team member's comment to a record, such as a task or a project, and notifies the colleagues that it mentions.
+ */
 @CommandRoute(
         name = "add-comment",
         summary = "Comment on a record; kind is tasks, projects, actions or todos",

@@ -14,7 +14,7 @@ import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
 import org.springframework.http.HttpStatus;
 
-/** A team member gives a colleague a to-do. */
+/** Creates a to-do for a member of an initiative's team, and notifies that person. */
 @CommandRoute(
         name = "add-todo",
         summary = "Give a team member a to-do",

@@ -4,7 +4,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The record that a conversation is about.
+ * The record, such as a task or a project, that a thread of team comments is about.
  *
  * @param path its page, or null if the record is gone or the current user may not open it
  */

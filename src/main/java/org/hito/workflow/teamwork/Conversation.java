@@ -6,7 +6,8 @@ import org.hito.platform.PageOf;
 import org.springframework.util.unit.DataSize;
 
 /**
- * The view model of the fragment {@code workflow/conversation}.
+ * The view model of a thread of team comments and its comment form, for the template fragment
+ * {@code workflow/conversation}.
  *
  * @param thread the path that lists all comments and receives new ones
  * @param colleagues the people whom the current user can mention

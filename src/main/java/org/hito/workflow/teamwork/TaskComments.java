@@ -6,7 +6,9 @@ import org.hito.platform.NotFound;
 import org.hito.workflow.task.MyTasks;
 import org.springframework.stereotype.Component;
 
-/** Lets a team member start a conversation about a task that they may open. Colleagues then see only the name of its step. */
+/**
+ * Lets a team member comment on a task that they may open. Colleagues who read the comments see only the task's name.
+ */
 @Component
 class TaskComments implements Commentable {
 

@@ -23,7 +23,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** After a change of the team: notifies the director and the member, frees claimed tasks and reassigns open to-dos. */
+/**
+ * Reacts to a change in an initiative's team. It notifies the director and the member concerned. If the member has
+ * left, it also releases their claimed tasks and reassigns their open to-dos.
+ */
 @Component
 @Transactional(propagation = Propagation.MANDATORY)
 class TeamHandover {

@@ -33,7 +33,10 @@ import org.springframework.util.MultiValueMap;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Extracts, activity codes and newsletter contacts of an initiative with two participating firms. */
+/**
+ * Tests counting a cluster's firms from mercantile register extracts, for an initiative with two participating firms.
+ * It also covers industry codes and the contact list for newsletters.
+ */
 @HitoTest
 class BusinessBaseTest {
 

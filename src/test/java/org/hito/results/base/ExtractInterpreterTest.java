@@ -20,7 +20,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.core.io.ByteArrayResource;
 import org.springframework.core.io.ClassPathResource;
 
-/** The questions that an extract raises, and what their answers change. */
+/**
+ * Tests which questions the user is asked about an uploaded mercantile register extract, and how the answers change the
+ * count of firms.
+ */
 class ExtractInterpreterTest {
 
     private static final String HEADINGS = "nit;estado;ciiu;camara;ultimo_ano_renovado\n";

@@ -15,7 +15,10 @@ import java.util.stream.Stream;
 import org.hito.platform.TaxId;
 import org.junit.jupiter.api.Test;
 
-/** Compares the count of untidy rows with a count of the clean values that they were generated from. */
+/**
+ * Tests counting the firms in a mercantile register extract. The count of randomly generated, untidy rows must equal an
+ * independent count of the clean values behind them.
+ */
 class FirmCounterTest {
 
     private record Registration(long nit, boolean active, int code, boolean local) {}

@@ -11,7 +11,7 @@ import org.springframework.context.support.ResourceBundleMessageSource;
 import org.springframework.core.io.ByteArrayResource;
 import org.springframework.core.io.Resource;
 
-/** Reads extracts without an application. */
+/** A test helper that parses mercantile register extracts without a Spring context. */
 final class TestExtracts {
 
     static final LocalDate DAY = LocalDate.of(2026, 12, 1);

@@ -32,7 +32,10 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.io.ClassPathResource;
 
-/** Files and layouts give the values that they mean, and so does the text that their preview returns. */
+/**
+ * Tests that spreadsheets of measurements in many layouts are parsed to the right values, and that the text which the
+ * preview generates from them parses to the same values.
+ */
 class ParsedMeasurementSheetTest {
     private static final MessageSource TEXTS = MessageBundles.of("i18n/results");
 

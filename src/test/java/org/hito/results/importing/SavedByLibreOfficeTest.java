@@ -12,7 +12,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.core.io.ClassPathResource;
 
-/** The same table with a title, merged year headings above quarters and footnotes, as LibreOffice saves it in each format. */
+/**
+ * Tests parsing one table of measurements as LibreOffice saves it in each file format. The table has a title, merged
+ * year headings above quarters, and footnotes.
+ */
 class SavedByLibreOfficeTest {
 
     @ParameterizedTest

@@ -8,7 +8,10 @@ import org.hito.annulment.RecordSample;
 import org.hito.finance.MoneyScene;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** An indicator with the wrong name, unit, direction, owner and targets. */
+/**
+ * Test data for {@code EveryRecordTypeTest}, which corrects and annuls each type of record: an indicator entered with
+ * the wrong name, unit, direction, owner and targets.
+ */
 public class IndicatorSample implements RecordSample {
 
     @Override

@@ -6,7 +6,10 @@ import java.util.Map;
 import org.hito.annulment.RecordSample;
 import org.hito.finance.MoneyScene;
 
-/** A measurement with the wrong indicator, value, date and source. */
+/**
+ * Test data for {@code EveryRecordTypeTest}, which corrects and annuls each type of record: a measurement entered with
+ * the wrong indicator, value, date and source.
+ */
 class MeasurementSample implements RecordSample {
 
     @Override

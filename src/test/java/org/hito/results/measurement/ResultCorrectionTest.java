@@ -23,7 +23,9 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.JsonNode;
 
-/** The rules for correcting indicators and measurements. */
+/**
+ * Tests correcting and annulling indicators and measurements, including the changes that need the council's approval.
+ */
 @HitoTest
 class ResultCorrectionTest {
 

@@ -24,7 +24,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.core.io.ClassPathResource;
 
-/** The files {@code all-cell-types.*} are one workbook with 1904 dates, saved by LibreOffice in each format. */
+/**
+ * Tests parsing each supported spreadsheet format, and rejecting files that cannot be read. The files
+ * {@code all-cell-types.*} are one workbook in the 1904 date system, saved by LibreOffice in each format.
+ */
 class SheetReaderTest {
 
     @ParameterizedTest

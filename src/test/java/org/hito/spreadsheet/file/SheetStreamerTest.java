@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.core.io.ByteArrayResource;
 
-/** A streamed file gives the same rows however it was saved. */
+/** Tests that reading a spreadsheet row by row gives the same rows for every file format, encoding and separator. */
 class SheetStreamerTest {
 
     private static final List<String> EXPECTED = List.of("1=MEDELLÍN", "2=Aburrá, Sur");

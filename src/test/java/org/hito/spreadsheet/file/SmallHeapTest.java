@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.core.io.ClassPathResource;
 
-/** The largest permitted files are read or rejected in the part of a 256 MB heap that the application leaves free. */
+/**
+ * Tests that the largest permitted spreadsheets are parsed or rejected without running out of memory. It allows 128 MB,
+ * the part of a 256 MB heap that the application leaves free.
+ */
 class SmallHeapTest {
 
     private static final List<String> HALF_OF_HEAP =

@@ -2,7 +2,7 @@ package org.hito.spreadsheet.random;
 
 import java.util.SplittableRandom;
 
-/** Seeded random choices. */
+/** Makes the random choices for generated test spreadsheets. The same seed gives the same choices. */
 final class Dice {
 
     private final SplittableRandom random;

@@ -30,7 +30,10 @@ import org.springframework.context.MessageSource;
 import org.springframework.core.io.ByteArrayResource;
 import org.springframework.core.io.ClassPathResource;
 
-/** A damaged file gives a result or a clear error, from its bytes up to the values of a measurement import. */
+/**
+ * Fuzz-tests the measurement import, from parsing a file to reading its values. A randomly damaged spreadsheet must
+ * give a result or a clear error.
+ */
 class MutatedFilesTest {
 
     private static final MessageSource TEXTS = MessageBundles.of("i18n/results");

@@ -6,7 +6,10 @@ import java.text.DecimalFormat;
 import java.text.DecimalFormatSymbols;
 import java.util.Locale;
 
-/** How one generated table writes its numbers. The JDK does the formatting. */
+/**
+ * Generates the numbers of a {@link RandomTable} and writes them in a randomly chosen format. The JDK does the
+ * formatting.
+ */
 final class NumberStyle {
 
     private final Dice dice;

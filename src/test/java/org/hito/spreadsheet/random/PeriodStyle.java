@@ -8,7 +8,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 
-/** The periods of one generated table, and how it writes them. The JDK does the formatting. */
+/**
+ * Generates the dates or periods of a {@link RandomTable} and writes them in a randomly chosen format. The JDK does the
+ * formatting.
+ */
 final class PeriodStyle {
 
     private static final List<String> ROMAN = List.of("I", "II", "III", "IV");

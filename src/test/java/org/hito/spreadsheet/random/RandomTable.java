@@ -12,7 +12,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A table of measurements in a random locale, layout and file format, with the values that it means. It uses no production code. */
+/**
+ * A generated test spreadsheet of measurements in a random locale, layout and file format, with the values that an
+ * import must find in it. It uses no production code.
+ */
 final class RandomTable {
 
     record Series(String name, String unit) {}

@@ -19,8 +19,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.MessageSource;
 
 /**
- * The importer returns exactly the values that a random table was written with, at once or after true answers to its questions.
- * {@code -Dtables=20000} tries more tables, and {@code -Dtables.seed} sets the first seed.
+ * Tests that the measurement import returns exactly the values that a randomly generated table was written with, either
+ * at once or after its questions are answered correctly. {@code -Dtables=20000} tries more tables, and
+ * {@code -Dtables.seed} sets the first seed.
  */
 class RandomTablesTest {
 

@@ -15,7 +15,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** In the tables below, a tilde separates rows. */
+/**
+ * Tests separating a sheet's headings and data from its titles, totals and notes. In the test tables, a tilde separates
+ * rows.
+ */
 class TableFinderTest {
 
     private static final Set<String> WORDS = Set.of("Nombre", "Municipio", "Correo", "Indicador", "Valor", "Empresa");

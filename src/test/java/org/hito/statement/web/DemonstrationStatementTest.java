@@ -15,7 +15,10 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.JdbcTemplate;
 import tools.jackson.databind.JsonNode;
 
-/** The parts of a statement that need a long history: gates, services and measurements. */
+/**
+ * Tests a funder's statement on the demo data, for the sections that need a long history: money released at project
+ * reviews, services to firms, and measurements.
+ */
 @DemoTest
 class DemonstrationStatementTest {
 

@@ -42,7 +42,10 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Issued statements keep their files, and later changes to their periods are reported once. */
+/**
+ * Tests that a statement issued to a funder keeps its files unchanged, and that later changes within its period are
+ * reported exactly once.
+ */
 @HitoTest
 class IssuedStatementTest {
 

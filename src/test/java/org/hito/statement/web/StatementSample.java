@@ -5,7 +5,10 @@ import org.hito.annulment.RecordSample;
 import org.hito.finance.MoneyScene;
 import tools.jackson.databind.JsonNode;
 
-/** A statement that was issued too early. */
+/**
+ * Test data for {@code EveryRecordTypeTest}, which annuls each type of record: a statement that was issued to a funder
+ * too early.
+ */
 class StatementSample implements RecordSample {
 
     @Override

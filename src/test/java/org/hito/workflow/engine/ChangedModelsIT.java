@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Autowired;
 
-/** What happens to running work and to a start when a region's models change. */
+/** Tests how a change to a chamber's customised models affects running processes and the next application startup. */
 class ChangedModelsIT extends ReleaseTestBase {
 
     private static final String MODEL = "bpmn/creation/phase-mobilisation.bpmn";

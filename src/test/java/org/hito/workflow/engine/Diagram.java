@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.w3c.dom.Element;
 
-/** Where a model draws its pool and lanes, nodes, flows and labels. */
+/** The layout of a BPMN model, for tests: the coordinates of its pool, lanes, nodes, flows and labels. */
 record Diagram(
         Map<String, Rectangle2D> swimlanes,
         Map<String, Rectangle2D> shapes,

@@ -11,7 +11,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.w3c.dom.Element;
 
-/** The engine ignores lanes, so only this test keeps them in line with who really does each step. */
+/**
+ * Checks that each step of a BPMN model is drawn in the lane of the people who do it. The engine ignores lanes, so
+ * nothing else would detect a wrong one.
+ */
 class ModelLanesTest {
 
     /** The candidate groups and called processes that belong in each lane. */

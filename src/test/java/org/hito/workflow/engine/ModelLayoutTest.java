@@ -16,7 +16,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.w3c.dom.Element;
 
-/** A diagram fits one screen, runs from left to right at the top, and has no overlaps. */
+/**
+ * Checks that each BPMN diagram fits one screen, starts at the top left, runs from left to right and has no overlaps.
+ */
 @Timeout(20)
 class ModelLayoutTest {
 

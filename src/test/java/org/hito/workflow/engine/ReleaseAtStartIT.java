@@ -22,7 +22,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Autowired;
 
-/** Which release is active after a restart, after an upgrade and on another instance. */
+/**
+ * Tests which release (set of customised models) is active after a restart, after an upgrade and on another application
+ * instance.
+ */
 class ReleaseAtStartIT extends ReleaseTestBase {
 
     private static final String MODEL = "bpmn/creation/phase-mobilisation.bpmn";

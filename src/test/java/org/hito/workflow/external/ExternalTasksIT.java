@@ -40,7 +40,10 @@ import org.springframework.beans.factory.annotation.Autowired;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Each test activates a release, which is slow, so it follows one task through several situations. */
+/**
+ * Tests Camunda external tasks through the REST API that workers use. Each test must deploy customised models, which is
+ * slow, so it follows one task through several situations.
+ */
 @ValidatesResponses
 class ExternalTasksIT extends ReleaseTestBase {
 

@@ -14,7 +14,10 @@ import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
 import org.hito.workflow.engine.ShippedModels;
 
-/** Builds a chamber's files: a shipped phase with further elements, and their forms and tables. */
+/**
+ * A test builder that adds elements to the standard BPMN model of one of an initiative's creation phases, as a chamber
+ * would. It also creates their forms and decision tables.
+ */
 public final class ChangedPhase {
 
     public static final String CHECKBOX = "{'type':'checkbox','key':'needsPermit','label':'Permiso'}";

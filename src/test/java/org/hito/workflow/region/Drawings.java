@@ -20,7 +20,10 @@ import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** Compares what an initiative has done with the models that it followed. It shares no code with the migration. */
+/**
+ * Asserts that an initiative's tasks followed the paths drawn in its BPMN models, and that no step was left out. It
+ * shares no code with the process migration, so that it can check it independently.
+ */
 final class Drawings {
 
     record OpenTask(String id, String instance, String definition, String element, String form, boolean catchUp) {}

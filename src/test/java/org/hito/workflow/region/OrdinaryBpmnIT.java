@@ -28,7 +28,10 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Runs the constructs that {@link OrdinaryBpmnTest} accepts. */
+/**
+ * Tests that the common BPMN constructs which validation accepts in {@link OrdinaryBpmnTest} also run correctly in the
+ * application.
+ */
 class OrdinaryBpmnIT extends ReleaseTestBase {
 
     private static final String FIRST = "UserTask_FormulateHypothesis";

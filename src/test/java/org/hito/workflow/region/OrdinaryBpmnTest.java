@@ -25,7 +25,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What an analyst expects to draw is accepted, and a rejection offers a way that is accepted. */
+/**
+ * Tests that model validation accepts the BPMN constructs that a process analyst commonly draws, and that a rejection
+ * suggests an accepted alternative.
+ */
 class OrdinaryBpmnTest {
 
     private static final String STEP = "UserTask_MapCluster";

@@ -36,7 +36,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 
-/** Projects and operating years run as their models are drawn, whether those are changed, released or a mix of both. */
+/**
+ * Tests that projects and operating years follow their BPMN models, whether those are customised, come from an earlier
+ * version of Hito, or are a mix of both.
+ */
 class ProjectAndYearModelsIT extends ReleaseTestBase {
 
     private static final String RELEASED = "src/test/resources/released/18e81ffd/region";

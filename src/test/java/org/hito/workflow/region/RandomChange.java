@@ -17,7 +17,10 @@ import org.camunda.bpm.model.bpmn.instance.ParallelGateway;
 import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 
-/** One random change to a shipped model, sensible or not, with what its drawing promises. */
+/**
+ * Applies one random change, sensible or not, to one of Hito's standard BPMN models. It also records which tasks the
+ * changed model must then open for which answers.
+ */
 final class RandomChange {
 
     /** The answers that a user enters in the form of an added step. */

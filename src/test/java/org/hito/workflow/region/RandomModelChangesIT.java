@@ -49,10 +49,11 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A release changes ten models at random, and keeps the changes that the check accepts. An initiative then runs through
- * its creation, a year and a project: that is one history. Several initiatives share a community, which goes back and
- * forth between releases while each migrates at its own moments. {@code -Dmodel.changes=500} and
- * {@code -Dmodel.histories=60} play more seeds, and {@code -Dmodel.first-seed=17} starts at that one.
+ * Tests randomly customised BPMN models. Ten models are changed at random, and the changes that pass validation are
+ * activated as a release. An initiative then runs through its creation, an operating year and a project; such a run is
+ * called a history. Several initiatives also share an installation that switches back and forth between releases, and
+ * each is migrated at different moments. {@code -Dmodel.changes=500} and {@code -Dmodel.histories=60} run more seeds,
+ * and {@code -Dmodel.first-seed=17} sets the first.
  */
 class RandomModelChangesIT extends ReleaseTestBase {
 

@@ -22,7 +22,10 @@ import org.junit.jupiter.params.provider.FieldSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A regional folder that was valid for a release stays valid when the shipped models change. */
+/**
+ * Tests backward compatibility: a chamber's folder of models that was valid for an earlier version of Hito must stay
+ * valid when the standard models change.
+ */
 class ReleasedModelsTest {
 
     /** The releases that have a regional folder, oldest first. */

@@ -47,7 +47,7 @@ import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilde
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The steps, holders, due dates and reminders that a chamber draws run as drawn. */
+/** Tests that the tasks, assignees, due dates and reminders that a chamber adds to a BPMN model work as modelled. */
 @RecordApplicationEvents
 class ChamberStepsIT extends ReleaseTestBase {
 

@@ -21,7 +21,10 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.core.io.ClassPathResource;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A task goes only to a colleague who may do it, and the audit log says who gave it to whom. */
+/**
+ * Tests that a task can be handed over only to a colleague who may do it, and that the audit log records who gave it to
+ * whom.
+ */
 class HandOverTaskTest extends ReleaseTestBase {
 
     @Autowired

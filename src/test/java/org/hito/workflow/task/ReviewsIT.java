@@ -24,7 +24,10 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What is done in a chamber's steps reaches those who work on it next, and those who decide. */
+/**
+ * Tests that the answers from review steps which a chamber has added are shown to the people who do the next tasks, and
+ * to those who decide.
+ */
 class ReviewsIT extends ReleaseTestBase {
 
     private static final String PHASE = "creation/phase-mobilisation";

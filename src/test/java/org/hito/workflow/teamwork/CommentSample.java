@@ -5,7 +5,10 @@ import java.util.Map;
 import org.hito.annulment.RecordSample;
 import org.hito.finance.MoneyScene;
 
-/** A comment with a wrong word. */
+/**
+ * Test data for {@code EveryRecordTypeTest}, which corrects and annuls each type of record: a team member's comment
+ * with a wrong word.
+ */
 class CommentSample implements RecordSample {
 
     @Override

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whom a comment mentions. */
+/** Tests which colleague an at sign followed by a name or username refers to in a comment. */
 class MentionsTest {
 
     private static final List<Colleague> TEAM = List.of(

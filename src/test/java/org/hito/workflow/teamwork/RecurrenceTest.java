@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The due dates of a repeating to-do. */
+/** Tests how the next due dates of a repeating to-do are calculated. */
 class RecurrenceTest {
 
     @ParameterizedTest

@@ -5,7 +5,10 @@ import java.util.Map;
 import org.hito.annulment.RecordSample;
 import org.hito.finance.MoneyScene;
 
-/** A to-do with a wrong title and due date. */
+/**
+ * Test data for {@code EveryRecordTypeTest}, which corrects and annuls each type of record: a to-do entered with the
+ * wrong title and due date.
+ */
 class TodoSample implements RecordSample {
 
     @Override

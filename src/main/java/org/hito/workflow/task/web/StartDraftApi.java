@@ -21,7 +21,10 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The REST endpoints for the current user's drafts of start forms. The API always returns the form itself without the draft. */
+/**
+ * The REST endpoints for the current user's drafts of forms that belong to no task. The endpoint that returns the form
+ * itself never includes the draft.
+ */
 @RestController
 @RequestMapping("/api/forms/{formId}/draft")
 @NotACommand(NotACommand.Reason.FORM_SUPPORT)

@@ -15,7 +15,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** Receives the drafts that start form pages save automatically. */
+/** Receives the drafts that the browser saves automatically while a user fills in a form that belongs to no task. */
 @Controller
 @NotACommand(NotACommand.Reason.FORM_SUPPORT)
 class StartDraftPages {

@@ -35,7 +35,10 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.multipart.MultipartFile;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** Receives the comment form, and shows a whole conversation. That page also serves readers who cannot open the record. */
+/**
+ * Receives the form for a new team comment, and shows all comments on one record. That page also serves team members
+ * who cannot open the record itself.
+ */
 @Controller
 @RequestMapping("/comments/{kind}/{id}")
 class ConversationPages {
