@@ -20,7 +20,7 @@ public class TooManyRequests extends ProblemException {
         this.wait = wait;
     }
 
-    /** Whole seconds, at least one, for the {@code MailBackoff-After} header. */
+    /** Whole seconds, at least one, for the {@code Retry-After} header. */
     public long retryAfter() {
         return seconds(wait);
     }

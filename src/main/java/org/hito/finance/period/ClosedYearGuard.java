@@ -20,8 +20,8 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Rejects a change to the money of a closed financial year, unless the director makes it and gives a reason. Every entry,
- * correction and annulment of money calls it first, and it publishes {@link MoneyChanged}.
+ * Rejects a change to the money of a closed financial year, unless the director makes it and gives a reason. Commands that
+ * record, correct or annul a pledge, receipt, payment or expense call it first. It publishes {@link MoneyChanged}.
  */
 @Component
 public class ClosedYearGuard {

@@ -57,7 +57,7 @@ final class Distinct {
                         .filter(it -> canChange(line.table().columns().get(it)))
                         .reduce((first, second) -> second)
                         .orElseThrow(() -> new IllegalStateException(
-                                "Nothing in %s can be another one in a copy: name it among what all share, in Belongings"
+                                "Nothing in %s can be another one in a copy: add its table to DependentRows.SHARED"
                                         .formatted(line.table().name())));
                 Part other = other(line, place);
                 others.put(place, other);
