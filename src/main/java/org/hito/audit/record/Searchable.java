@@ -25,6 +25,8 @@ public record Searchable(
         String filter)
         implements Aspect {
 
+    private static final String NO_INITIATIVE = "NULL";
+
     /** The text to match for the organisation {@code o}: its name and its tax id. */
     public static final String ORGANISATION = "o.name || ' ' || coalesce(o.tax_id, '')";
 
@@ -56,7 +58,11 @@ public record Searchable(
     }
 
     public Searchable withoutInitiative() {
-        return inInitiative("NULL");
+        return inInitiative(NO_INITIATIVE);
+    }
+
+    public boolean hasInitiative() {
+        return !initiative.equals(NO_INITIATIVE);
     }
 
     /** A detail that is shown below the title. */

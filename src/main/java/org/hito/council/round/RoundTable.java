@@ -51,7 +51,9 @@ class RoundTable {
             """
             SELECT s.*, s.recusal AS recusal_kind, s.grounds AS recusal_grounds, s.recused_at AS recusal_at,
               b.person AS ballot_person, b.vote AS ballot_vote, b.grounds AS ballot_grounds, b.conditions AS ballot_conditions,
-              z.person AS secret_voter, b.chosen AS ballot_chosen, b.way AS ballot_way,
+              CASE WHEN stored.vote IS NULL AND (stored.withdrawn_at IS NULL OR s.recusal IS NOT NULL)
+                THEN stored.person END AS secret_voter,
+              b.chosen AS ballot_chosen, b.way AS ballot_way,
               b.cast_at AS ballot_cast_at, b.changed_at AS ballot_changed_at, b.withdrawn_at AS ballot_withdrawn_at,
               (SELECT coalesce(json_agg(json_build_object('id', c.id, 'claimedBy', c.claimed_by, 'grounds', c.grounds,
                   'at', to_json(c.claimed_at), 'ruling', CASE WHEN c.upheld IS NULL THEN NULL ELSE json_build_object(
@@ -60,9 +62,8 @@ class RoundTable {
                 FROM council_recusal_claim c WHERE c.round = s.round AND c.seat = s.seat) AS claims,
                    t.position AS today_position, t.holder AS today_holder, t.substitute AS today_substitute
             FROM council_round_seat s
-            LEFT JOIN LATERAL (SELECT * FROM council_ballot WHERE round = s.round AND seat = s.seat OFFSET 0) b ON b.vote IS NOT NULL
-            LEFT JOIN LATERAL (SELECT * FROM council_ballot WHERE round = s.round AND seat = s.seat OFFSET 0) z ON z.vote IS NULL
-              AND (z.withdrawn_at IS NULL OR s.recusal IS NOT NULL)
+            LEFT JOIN LATERAL (SELECT * FROM council_ballot WHERE round = s.round AND seat = s.seat OFFSET 0) stored ON true
+            LEFT JOIN LATERAL (SELECT stored.*) b ON b.vote IS NOT NULL
               LEFT JOIN LATERAL (SELECT * FROM (%s) o WHERE o.id = s.seat AND s.round = ANY (CAST((SELECT :live) AS uuid[])) OFFSET 0) t ON true
             WHERE s.round = ANY (CAST((SELECT :rounds) AS uuid[])) ORDER BY s.round, s.ordinal
             """

@@ -173,7 +173,9 @@ class RecordSearch {
                 .formatted(
                         scope.condition(search.visibility(), field.rule(), search.initiative()),
                         search.filter(),
-                        Exclusion.listed("CAST(" + search.initiative() + " AS uuid)"));
+                        search.hasInitiative()
+                                ? Exclusion.listed("CAST(" + search.initiative() + " AS uuid)")
+                                : "true");
         return """
                 (SELECT '%s', it.id, %s, %s, CAST(%s AS uuid), CAST(%s AS text), CAST(%s AS date)
                  FROM %s WHERE %s AND (%s) %s LIMIT :limit)
