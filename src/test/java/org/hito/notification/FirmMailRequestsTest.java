@@ -253,6 +253,20 @@ class FirmMailRequestsTest {
     }
 
     @Test
+    void correctingAChargeToWhatWasPaidCancelsItsReminder() {
+        String path = "/api/charges/" + owed(firm());
+        String payment = "{\"data\":{\"day\":\"2026-01-20\",\"amount\":400,\"evidence\":[\"%s\"]}}";
+        send(200, post(path + "/payments"), payment.formatted(creation.upload(stage)));
+        send(201, post(path + "/reminders"), null);
+        assertThat(creation.waiting(stage)).contains("tell-payment");
+
+        String correction = "{\"data\":{\"amount\":400,\"payBy\":\"2026-02-11\",\"grounds\":\"Se cobró de más\"}}";
+        send(200, post(path + "/correction"), correction);
+
+        assertThat(creation.waiting(stage)).doesNotContain("tell-payment");
+    }
+
+    @Test
     void it_is_reminded_by_itself_before_the_last_day_and_after_it() {
         String firm = firm();
         contact(firm, "SERVICES", "caja@ejemplo.org");

@@ -18,6 +18,7 @@ import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.core.annotation.Order;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -40,6 +41,7 @@ class CorrectCharge implements FormCommand<Charge, Charge>, Edit<Charge> {
     private final ChargeReader charges;
     private final ChargeChangeTable changes;
     private final ChargeAuditWriter auditLog;
+    private final ApplicationEventPublisher events;
     private final CurrentUser currentUser;
     private final Clock clock;
     private final JsonMapper json;
@@ -50,6 +52,7 @@ class CorrectCharge implements FormCommand<Charge, Charge>, Edit<Charge> {
             ChargeReader charges,
             ChargeChangeTable changes,
             ChargeAuditWriter auditLog,
+            ApplicationEventPublisher events,
             CurrentUser currentUser,
             Clock clock,
             JsonMapper json,
@@ -58,6 +61,7 @@ class CorrectCharge implements FormCommand<Charge, Charge>, Edit<Charge> {
         this.charges = charges;
         this.changes = changes;
         this.auditLog = auditLog;
+        this.events = events;
         this.currentUser = currentUser;
         this.clock = clock;
         this.json = json;
@@ -106,6 +110,9 @@ class CorrectCharge implements FormCommand<Charge, Charge>, Edit<Charge> {
         services.correct(id, form.amount(), form.payBy());
         Charge now = charges.get(id);
         auditLog.corrected(charge, now, form.grounds().strip());
+        if (now.settled()) {
+            events.publishEvent(new ChargeSettled(id));
+        }
         return now;
     }
 
