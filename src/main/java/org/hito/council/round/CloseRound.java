@@ -19,8 +19,8 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * The command that closes a council vote with the ballots cast so far. The chair may close it early, unless it is a
- * secret written vote; the BPMN process closes it at the deadline. Without a quorum nothing is decided, and the matter
+ * The command that closes a council vote with the ballots cast so far. The chair may close it early, unless it is
+ * secret and a ballot is missing; the BPMN process closes it at the deadline. Without a quorum nothing is decided, and the matter
  * is put to the vote again.
  */
 @CommandRoute(
@@ -70,7 +70,10 @@ public class CloseRound implements InputCommand<RoundContext, ReasonRequest, Non
         return context.whileOpen()
                 .unless(
                         round.secret() && !round.call().inSession(),
-                        () -> new StateConflict("problem.secret-vote-runs"));
+                        () -> new StateConflict("problem.secret-vote-runs"))
+                .unless(
+                        round.secret() && !round.allPresentVoted(),
+                        () -> new StateConflict("problem.secret-votes-missing"));
     }
 
     @Override

@@ -58,7 +58,7 @@ class EndRound {
     public boolean closeIfSettled(Round round, Instant now) {
         Tally tally = round.tally();
         boolean waits = round.waitsForAllPresent();
-        boolean complete = waits ? tally.quorum() && round.silent().isEmpty() : tally.settled();
+        boolean complete = waits ? tally.quorum() && round.allPresentVoted() : tally.settled();
         if (tally.seats() > 0 && (!complete || session.hasHands(round.id()))) {
             return false;
         }

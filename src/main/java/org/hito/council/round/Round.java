@@ -399,6 +399,11 @@ public final class Round {
         return roll.stream().filter(it -> it.votesInRoom() && !it.voted()).toList();
     }
 
+    /** Whether everyone who is present and may vote has voted. */
+    public boolean allPresentVoted() {
+        return silent().isEmpty();
+    }
+
     /** The count of a choice, or null for a yes-or-no matter. */
     public @Nullable ChoiceCount choice() {
         Choice choice = item().choice();

@@ -59,7 +59,7 @@ public final class AttendanceConsistencyCheck {
     /** A vote that closed because everyone present had voted or agreed can have no non-voter in the room. Call it after the recount. */
     static boolean keepsFullTurnout(Round round) {
         EndedBy by = round.end().by();
-        return by != EndedBy.ALL_PRESENT_VOTED && by != EndedBy.CONSENT || CountPoint.complete(round);
+        return by != EndedBy.ALL_PRESENT_VOTED && by != EndedBy.CONSENT || round.allPresentVoted();
     }
 
     private static boolean hasQuorum(Round round) {

@@ -67,11 +67,11 @@ public class CountPoint implements ButtonCommand<PointContext, None>, SubjectLoa
                 .and(context.open())
                 .and(context.initiativeActive())
                 .unless(
-                        round != null && round.secret() && !complete(round),
+                        round != null && round.secret() && !round.allPresentVoted(),
                         () -> new StateConflict("problem.secret-votes-missing"));
         return round == null || sessionRoles.chairs()
                 ? voting
-                : voting.unless(!complete(round), () -> new NotAllowed("problem.votes-missing"))
+                : voting.unless(!round.allPresentVoted(), () -> new NotAllowed("problem.votes-missing"))
                         .unless(
                                 context.point().hands().stream().anyMatch(hand -> contested(round, hand)),
                                 () -> new StateConflict("problem.objection-open"));
@@ -114,11 +114,6 @@ public class CountPoint implements ButtonCommand<PointContext, None>, SubjectLoa
         } else {
             rounds.count(Objects.requireNonNull(point.round()));
         }
-    }
-
-    /** Whether everyone who is present and may vote has voted. */
-    static boolean complete(Round round) {
-        return round.roll().stream().filter(RollSeat::votesInRoom).allMatch(RollSeat::voted);
     }
 
     /** Whether the member objected to this hand and has not voted otherwise since. */

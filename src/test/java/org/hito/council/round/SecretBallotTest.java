@@ -124,6 +124,7 @@ class SecretBallotTest {
         assertThat(Answer.of(mvc, 409, get(hands).with(as.visitor(secretary)))).contains("secret");
         Answer.of(mvc, 409, post(hands).with(as.visitor(secretary)).with(csrf()).param("everybody", "APPROVE"));
         client.refused(409, council.chair(), post(session + "/items/1/count"), null);
+        client.refused(409, council.chair(), post("/api/rounds/" + round + "/close"), "{}");
         assertThat(Files.exists(key(round))).isTrue();
 
         client.ok(members.get(3), put("/api/rounds/" + round + "/ballot"), "{\"data\":{\"vote\":\"APPROVE\"}}");
