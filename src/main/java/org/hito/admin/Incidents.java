@@ -8,9 +8,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.identity.People;
-import org.hito.identity.PersonView;
 import org.hito.identity.Role;
-import org.hito.platform.NotAllowed;
 import org.hito.workflow.engine.ModelIncidents;
 import org.hito.workflow.engine.Models;
 import org.hito.workflow.engine.StuckJobs;
@@ -74,10 +72,7 @@ public class Incidents {
             List<String> may) {}
 
     public List<Incident> all(Locale language) {
-        PersonView reader = people.current();
-        if (!reader.oversees()) {
-            throw new NotAllowed("problem.administrators-only");
-        }
+        people.oversight().require();
         boolean repairs = people.permission(Role.ADMINISTRATOR).isGranted();
         Stream<Incident> stuck = jobs.all().stream()
                 .map(it -> new Incident(

@@ -16,7 +16,6 @@ import org.hito.audit.record.EarlierFacts;
 import org.hito.audit.record.SearchIndexCheck;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -132,8 +131,7 @@ public class SolvedAlarms implements EarlierFacts {
     }
 
     Permission permission() {
-        PersonView user = people.current();
-        return Permission.granted().unless(!user.oversees(), () -> new NotAllowed("problem.administrators-only"));
+        return people.oversight();
     }
 
     private PersonView requireReader() {

@@ -36,6 +36,11 @@ public interface People {
                 .unless(!current().has(role), () -> new NotAllowed("problem.role-needed." + role.name()));
     }
 
+    /** Granted if the current user is an administrator or an auditor. */
+    default Permission oversight() {
+        return Permission.granted().unless(!current().oversees(), () -> new NotAllowed("problem.administrators-only"));
+    }
+
     /** The current user, who must have the role. */
     default PersonView require(Role role) {
         PersonView person = current();

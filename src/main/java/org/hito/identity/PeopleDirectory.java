@@ -16,7 +16,6 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.hito.platform.AsOfTime;
-import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
 import org.hito.platform.SearchPatterns;
@@ -239,10 +238,7 @@ public class PeopleDirectory {
 
     /** Only administrators and auditors read about other accounts. */
     void requireReader() {
-        PersonView user = users.current();
-        if (!user.oversees()) {
-            throw new NotAllowed("problem.administrators-only");
-        }
+        users.oversight().require();
     }
 
     private static Listed listed(ResultSet row, int n) throws SQLException {

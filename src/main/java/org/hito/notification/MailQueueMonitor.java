@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.platform.Cursor;
-import org.hito.platform.NotAllowed;
 import org.hito.platform.PageOf;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
@@ -84,7 +83,7 @@ public class MailQueueMonitor implements MeterBinder {
             @Nullable Instant sentAt) {}
 
     public MailQueueStatus status() {
-        mustRead();
+        people.oversight().require();
         return jdbc.sql(
                         """
                         SELECT count(*) FILTER (WHERE state = 'WAITING') AS waiting,
@@ -136,7 +135,7 @@ public class MailQueueMonitor implements MeterBinder {
 
     /** Newest first. */
     public PageOf<QueuedMail> page(Mail.@Nullable State state, @Nullable String after, int limit) {
-        mustRead();
+        people.oversight().require();
         List<Mail> rows = mails.page(null, state, MyMails.cursor(after), limit + 1);
         PageOf<Mail> page = PageOf.cut(rows, limit, it -> Cursor.of(it.at(), it.id()));
         Map<UUID, PersonView> readers = people.all(readers(page.items()));
@@ -145,13 +144,6 @@ public class MailQueueMonitor implements MeterBinder {
 
     private static List<UUID> readers(List<Mail> mails) {
         return mails.stream().flatMap(it -> Stream.ofNullable(it.person())).toList();
-    }
-
-    private void mustRead() {
-        PersonView person = people.current();
-        if (!person.oversees()) {
-            throw new NotAllowed("problem.administrators-only");
-        }
     }
 
     QueuedMail line(Mail mail) {

@@ -10,9 +10,7 @@ import java.time.Instant;
 import java.time.LocalTime;
 import org.hito.audit.Checkpoints;
 import org.hito.identity.People;
-import org.hito.identity.PersonView;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.NotAllowed;
 import org.hito.platform.backup.BackupFolder;
 import org.hito.platform.backup.BackupFolder.StoredBackup;
 import org.hito.platform.backup.DatabaseOwnerCredentials;
@@ -87,10 +85,7 @@ public class Backups {
 
     /** For administrators and auditors. */
     public BackupStatus status() {
-        PersonView reader = people.current();
-        if (!reader.oversees()) {
-            throw new NotAllowed("problem.administrators-only");
-        }
+        people.oversight().require();
         return currentStatus();
     }
 

@@ -24,7 +24,7 @@ public class PersonErasure {
     }
 
     public PersonView person(UUID id) {
-        RetentionOverview.requireReader(people);
+        people.oversight().require();
         return people.find(id).orElseThrow(() -> new NotFound("problem.person-not-found"));
     }
 

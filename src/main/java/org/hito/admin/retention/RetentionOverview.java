@@ -5,7 +5,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.hito.identity.People;
-import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.identity.erasure.ErasablePeople;
 import org.hito.identity.erasure.ErasablePeople.DueForErasure;
@@ -13,7 +12,6 @@ import org.hito.identity.erasure.ErasablePeople.PersonMatch;
 import org.hito.identity.erasure.ErasureHistory;
 import org.hito.identity.erasure.RetentionHold;
 import org.hito.identity.erasure.RetentionHolds;
-import org.hito.platform.NotAllowed;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
@@ -46,16 +44,9 @@ public class RetentionOverview {
         this.clock = clock;
     }
 
-    static void requireReader(People people) {
-        PersonView reader = people.current();
-        if (!reader.oversees()) {
-            throw new NotAllowed("problem.administrators-only");
-        }
-    }
-
     /** The data whose retention period has ended, oldest first. Nothing is erased automatically. */
     public List<DueForErasure> due() {
-        requireReader(people);
+        people.oversight().require();
         return Stream.concat(
                         initiatives.due(clock.instant()).stream(),
                         erasable.stream().flatMap(it -> it.due(clock.instant()).stream()))
@@ -75,12 +66,12 @@ public class RetentionOverview {
     }
 
     public List<RetentionHold> holds() {
-        requireReader(people);
+        people.oversight().require();
         return holds.all();
     }
 
     public List<ErasureHistory.ErasureEntry> erased() {
-        requireReader(people);
+        people.oversight().require();
         return erasures.inAuditLog();
     }
 }

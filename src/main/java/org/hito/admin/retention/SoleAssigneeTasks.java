@@ -36,7 +36,7 @@ public class SoleAssigneeTasks {
 
     /** The first tasks, by due date. */
     public List<WaitingTask> by(UUID person) {
-        RetentionOverview.requireReader(people);
+        people.oversight().require();
         UUID known = people.find(person)
                 .orElseThrow(() -> new NotFound("problem.person-not-found"))
                 .id();

@@ -42,7 +42,7 @@ public class StorageUsage {
     }
 
     public List<Usage> all() {
-        RetentionOverview.requireReader(people);
+        people.oversight().require();
         Map<StorageCategory, Long> bytes = new EnumMap<>(StorageCategory.class);
         jdbc.sql(
                         """

@@ -7,10 +7,8 @@ import java.util.Map;
 import org.hito.audit.MessageHold;
 import org.hito.audit.copy.CheckpointCopies;
 import org.hito.identity.People;
-import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.identity.provider.RoleRuleProblems;
-import org.hito.platform.NotAllowed;
 import org.hito.platform.startup.UnknownSettings;
 import org.hito.platform.web.MessageFormatter;
 import org.hito.workflow.engine.RegionProblems;
@@ -69,10 +67,7 @@ public class SetupWarnings implements PendingActions {
 
     /** For administrators and auditors. */
     public List<SetupWarning> all() {
-        PersonView reader = people.current();
-        if (!reader.oversees()) {
-            throw new NotAllowed("problem.administrators-only");
-        }
+        people.oversight().require();
         return current().stream()
                 .map(it -> new SetupWarning(
                         it.kind(),
