@@ -12,7 +12,7 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.Checkpoints;
 import org.hito.audit.RecordAlarm;
 import org.hito.audit.RecordAlarms;
-import org.hito.audit.record.EarlierFacts;
+import org.hito.audit.record.AuditBackfill;
 import org.hito.audit.record.SearchIndexCheck;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
@@ -26,7 +26,7 @@ import org.springframework.stereotype.Component;
  * dismiss them from their own start page.
  */
 @Component("solvedAlarms")
-public class SolvedAlarms implements EarlierFacts {
+public class SolvedAlarms implements AuditBackfill {
 
     private static final int FEW = 3;
     static final String PUT_AWAY = "upkeep.alarms-put-away";

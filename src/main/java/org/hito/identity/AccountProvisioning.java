@@ -30,7 +30,7 @@ public class AccountProvisioning {
     private final PersonRules rules;
     private final UsernameGenerator usernames;
     private final OpenSessions sessions;
-    private final PersonOfRequest request;
+    private final RequestPersonCache request;
     private final AuditLog auditLog;
     private final Clock clock;
     private final DemoProfile demo;
@@ -42,7 +42,7 @@ public class AccountProvisioning {
             PersonRules rules,
             UsernameGenerator usernames,
             OpenSessions sessions,
-            PersonOfRequest request,
+            RequestPersonCache request,
             AuditLog auditLog,
             Clock clock,
             DemoProfile demo,

@@ -22,7 +22,7 @@ public class FirmAccounts {
     private final PasswordChange passwords;
     private final OpenSessions sessions;
     private final Tokens tokens;
-    private final PersonOfRequest request;
+    private final RequestPersonCache request;
     private final AuditLog auditLog;
     private final Clock clock;
     private final DemoProfile demo;
@@ -34,7 +34,7 @@ public class FirmAccounts {
             PasswordChange passwords,
             OpenSessions sessions,
             Tokens tokens,
-            PersonOfRequest request,
+            RequestPersonCache request,
             AuditLog auditLog,
             Clock clock,
             DemoProfile demo,

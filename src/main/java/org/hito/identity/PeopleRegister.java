@@ -28,7 +28,7 @@ public class PeopleRegister {
     private final PersonRules rules;
     private final OpenSessions sessions;
     private final Tokens tokens;
-    private final PersonOfRequest request;
+    private final RequestPersonCache request;
     private final AuditLog auditLog;
     private final Clock clock;
     private final DemoProfile demo;
@@ -42,7 +42,7 @@ public class PeopleRegister {
             PersonRules rules,
             OpenSessions sessions,
             Tokens tokens,
-            PersonOfRequest request,
+            RequestPersonCache request,
             AuditLog auditLog,
             Clock clock,
             DemoProfile demo,

@@ -23,7 +23,7 @@ public class PersonEraser {
     private final JdbcClient jdbc;
     private final OpenSessions sessions;
     private final Tokens tokens;
-    private final PersonOfRequest request;
+    private final RequestPersonCache request;
     private final AuditLog auditLog;
     private final ApplicationEventPublisher events;
 
@@ -33,7 +33,7 @@ public class PersonEraser {
             JdbcClient jdbc,
             OpenSessions sessions,
             Tokens tokens,
-            PersonOfRequest request,
+            RequestPersonCache request,
             AuditLog auditLog,
             ApplicationEventPublisher events) {
         this.events = events;

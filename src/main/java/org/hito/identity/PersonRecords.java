@@ -17,10 +17,10 @@ import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Reading;
 import org.hito.audit.Comparison.Row;
 import org.hito.audit.ErasureTerms;
+import org.hito.audit.record.AuditBackfill;
 import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.Baseline;
 import org.hito.audit.record.DisplayedRecords;
-import org.hito.audit.record.EarlierFacts;
 import org.hito.audit.record.PagePath;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
@@ -35,7 +35,7 @@ import org.springframework.stereotype.Component;
  * names, mail addresses, roles and access with the audit log.
  */
 @Component
-class PersonRecords implements RecordDeclaration, EarlierFacts {
+class PersonRecords implements RecordDeclaration, AuditBackfill {
 
     static final String SERVICE_CREATED = "identity.service-account-created";
 
@@ -89,11 +89,11 @@ class PersonRecords implements RecordDeclaration, EarlierFacts {
     private static final PagePath ONE = new PagePath("/people/{id}");
 
     private final AuditedRows rows;
-    private final PersonOfRequest request;
+    private final RequestPersonCache request;
     private final JdbcClient jdbc;
     private final People people;
 
-    PersonRecords(AuditedRows rows, PersonOfRequest request, JdbcClient jdbc, People people) {
+    PersonRecords(AuditedRows rows, RequestPersonCache request, JdbcClient jdbc, People people) {
         this.rows = rows;
         this.request = request;
         this.jdbc = jdbc;

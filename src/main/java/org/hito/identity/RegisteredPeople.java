@@ -22,10 +22,11 @@ class RegisteredPeople implements People, PeopleNames {
 
     private final PeopleQueries queries;
     private final CurrentUser currentUser;
-    private final PersonOfRequest request;
+    private final RequestPersonCache request;
     private final AsOfReader asOfReader;
 
-    RegisteredPeople(PeopleQueries queries, CurrentUser currentUser, PersonOfRequest request, AsOfReader asOfReader) {
+    RegisteredPeople(
+            PeopleQueries queries, CurrentUser currentUser, RequestPersonCache request, AsOfReader asOfReader) {
         this.queries = queries;
         this.currentUser = currentUser;
         this.request = request;

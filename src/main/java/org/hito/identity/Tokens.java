@@ -42,7 +42,7 @@ public class Tokens {
 
     private final JdbcClient jdbc;
     private final PeopleQueries people;
-    private final PersonOfRequest request;
+    private final RequestPersonCache request;
     private final IdentitySettings settings;
     private final Clock clock;
     private final AuditLog auditLog;
@@ -52,7 +52,7 @@ public class Tokens {
     Tokens(
             JdbcClient jdbc,
             PeopleQueries people,
-            PersonOfRequest request,
+            RequestPersonCache request,
             IdentitySettings settings,
             Clock clock,
             AuditLog auditLog,

@@ -16,14 +16,14 @@ import org.springframework.core.annotation.Order;
 import org.springframework.test.context.TestPropertySource;
 
 /**
- * Repeats the checks of {@code DemoHealthTest} on demo data that are created on 2 January of next year.
+ * Repeats the checks of {@code DemoDataPlausibilityTest} on demo data that are created on 2 January of next year.
  * {@code -Ddemo.day=04-05} chooses another month and day.
  */
 @OwnContext("creates the demonstration on another date")
 @EnabledIf("org.hito.testing.Depth#isThorough")
 @TestPropertySource(properties = "demo.cached=false")
 @Import(DemoOnAnotherDayIT.FirstStart.class)
-class DemoOnAnotherDayIT extends DemoHealthTest {
+class DemoOnAnotherDayIT extends DemoDataPlausibilityTest {
 
     @BeforeEach
     void returnToThatDay(@Autowired FirstStart start) {

@@ -55,7 +55,7 @@ class InterfaceBreaksTest {
         JsonPointer place = JsonPointer.compile(pointer);
         changed.withObject(place.head()).set(place.last().getMatchingProperty(), JSON.readTree(value));
 
-        assertThat(InterfaceBreaks.between(released, CURRENT)).noneMatch(it -> it.contains(message));
-        assertThat(InterfaceBreaks.between(released, changed)).anyMatch(it -> it.contains(message));
+        assertThat(OpenApiBreakingChanges.between(released, CURRENT)).noneMatch(it -> it.contains(message));
+        assertThat(OpenApiBreakingChanges.between(released, changed)).anyMatch(it -> it.contains(message));
     }
 }

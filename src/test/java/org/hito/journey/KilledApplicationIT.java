@@ -19,11 +19,11 @@ class KilledApplicationIT {
                 KillableApplication application = new KillableApplication()) {
             application.start();
             ApiClient client = application.client();
-            KilledAmongWebhooks webhooks = new KilledAmongWebhooks(client, receiver);
-            KilledAmongTasks tasks = new KilledAmongTasks(client);
-            KilledAmongGates gates = new KilledAmongGates(client);
-            KilledAmongVotes votes = new KilledAmongVotes(client);
-            KilledAmongImports actors = new KilledAmongImports(client);
+            WebhookCrashScenario webhooks = new WebhookCrashScenario(client, receiver);
+            TaskCrashScenario tasks = new TaskCrashScenario(client);
+            GateCrashScenario gates = new GateCrashScenario(client);
+            VotingCrashScenario votes = new VotingCrashScenario(client);
+            ImportCrashScenario actors = new ImportCrashScenario(client);
             webhooks.awaitFailedAttempt();
 
             UntilKilled first = new UntilKilled();

@@ -53,7 +53,7 @@ class ReleasedInterfaceTest {
             }
         }
 
-        assertThat(InterfaceBreaks.between(corrected, read(DOCUMENT))).isEmpty();
+        assertThat(OpenApiBreakingChanges.between(corrected, read(DOCUMENT))).isEmpty();
     }
 
     @Test
@@ -87,7 +87,7 @@ class ReleasedInterfaceTest {
         ((ObjectNode) schemas.at("/RoundView/properties/id")).put("type", "integer");
         ((ObjectNode) schemas.path("SentGrounds")).withArray("required").add("grounds");
 
-        assertThat(InterfaceBreaks.between(released, changed))
+        assertThat(OpenApiBreakingChanges.between(released, changed))
                 .anyMatch("GET /api/search is gone"::equals)
                 .anyMatch("GET /api/me answers 200 is gone"::equals)
                 .anyMatch("GET /api/tasks query team is newly required"::equals)
@@ -96,7 +96,7 @@ class ReleasedInterfaceTest {
                 .anyMatch(it -> it.endsWith(".id has another type: \"integer\" for \"string\""))
                 .anyMatch(it -> it.endsWith(".grounds is newly required"))
                 .hasSize(7);
-        assertThat(InterfaceBreaks.between(released, released)).isEmpty();
+        assertThat(OpenApiBreakingChanges.between(released, released)).isEmpty();
     }
 
     @Test

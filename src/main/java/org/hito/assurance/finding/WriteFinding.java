@@ -23,10 +23,10 @@ import org.hito.platform.Permission;
 import org.hito.workflow.engine.Processes;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.CommandFormPage;
 import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.StartFormPage;
 import org.hito.workflow.task.TaskForms;
 import org.springframework.http.HttpStatus;
 import org.springframework.ui.Model;
@@ -109,7 +109,7 @@ class WriteFinding implements FormCommand<None, Finding> {
     }
 
     @Override
-    public StartFormPage.PageLayout layout(StartFormPage.PageLayout standard, None none, Model model) {
+    public CommandFormPage.PageLayout layout(CommandFormPage.PageLayout standard, None none, Model model) {
         model.addAttribute("entryField", "entry");
         return standard;
     }

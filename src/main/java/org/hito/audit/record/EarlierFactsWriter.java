@@ -19,7 +19,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Backfills the audit log with the entries of all {@link EarlierFacts} once, at startup and before any page is served.
+ * Backfills the audit log with the entries of all {@link AuditBackfill} once, at startup and before any page is served.
  * It also logs since when past versions of table rows are stored, because the tamper check skips earlier days.
  */
 @Component
@@ -28,14 +28,14 @@ class EarlierFactsWriter implements RecordDeclaration, SmartLifecycle {
     private static final String TOLD = "audit.earlier-facts-told";
     private static final String SINCE = "since";
 
-    private final ObjectProvider<EarlierFacts> facts;
+    private final ObjectProvider<AuditBackfill> facts;
     private final AuditLog auditLog;
     private final JdbcClient jdbc;
     private final TransactionTemplate transaction;
     private boolean running;
 
     EarlierFactsWriter(
-            ObjectProvider<EarlierFacts> facts, AuditLog auditLog, JdbcClient jdbc, TransactionTemplate transaction) {
+            ObjectProvider<AuditBackfill> facts, AuditLog auditLog, JdbcClient jdbc, TransactionTemplate transaction) {
         this.facts = facts;
         this.auditLog = auditLog;
         this.jdbc = jdbc;

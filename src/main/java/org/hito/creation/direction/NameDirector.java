@@ -21,10 +21,10 @@ import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.CommandFormPage;
 import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.StartFormPage;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;
@@ -114,7 +114,8 @@ class NameDirector implements FormCommand<DirectedInitiative, DirectedInitiative
     }
 
     @Override
-    public StartFormPage.PageLayout layout(StartFormPage.PageLayout standard, DirectedInitiative subject, Model model) {
+    public CommandFormPage.PageLayout layout(
+            CommandFormPage.PageLayout standard, DirectedInitiative subject, Model model) {
         return standard.warning(
                 data -> warnings(subject.initiative(), data.path("person").asString("")));
     }

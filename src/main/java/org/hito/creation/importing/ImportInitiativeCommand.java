@@ -25,11 +25,11 @@ import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.CommandFormPage;
 import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.FormSubmission;
-import org.hito.workflow.task.StartFormPage;
 import org.hito.workflow.task.TaskForms;
 import org.springframework.http.HttpStatus;
 import org.springframework.ui.Model;
@@ -126,7 +126,7 @@ public class ImportInitiativeCommand implements FormCommand<None, Initiative> {
     }
 
     @Override
-    public StartFormPage.PageLayout layout(StartFormPage.PageLayout standard, None none, Model model) {
+    public CommandFormPage.PageLayout layout(CommandFormPage.PageLayout standard, None none, Model model) {
         model.addAttribute("before", "creation/arrival-file :: offer");
         return standard.warning(known::warnings);
     }

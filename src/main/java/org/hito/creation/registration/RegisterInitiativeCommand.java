@@ -24,10 +24,10 @@ import org.hito.platform.Permission;
 import org.hito.platform.WorkingDays;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.CommandFormPage;
 import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.StartFormPage;
 import org.springframework.http.HttpStatus;
 import org.springframework.ui.Model;
 import tools.jackson.databind.json.JsonMapper;
@@ -161,7 +161,7 @@ public class RegisterInitiativeCommand
     }
 
     @Override
-    public StartFormPage.PageLayout layout(StartFormPage.PageLayout standard, Origin origin, Model model) {
+    public CommandFormPage.PageLayout layout(CommandFormPage.PageLayout standard, Origin origin, Model model) {
         model.addAttribute("before", "creation/arrival-file :: existing");
         return standard;
     }

@@ -17,7 +17,7 @@ import org.hito.finance.ledger.MoneyEntryWarnings;
 import org.hito.finance.period.ClosedYearGuard;
 import org.hito.finance.period.DirectorMoneyNotifier;
 import org.hito.initiative.TeamAccess;
-import org.hito.organisation.correction.FormerContributors;
+import org.hito.organisation.correction.MistakenContributorRemoval;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
@@ -44,7 +44,7 @@ class PledgeCorrections implements Correctable<Contribution> {
     private final TeamAccess team;
     private final DirectorMoneyNotifier director;
     private final CommunityCalendar calendar;
-    private final FormerContributors former;
+    private final MistakenContributorRemoval former;
 
     PledgeCorrections(
             ContributionList list,
@@ -61,7 +61,7 @@ class PledgeCorrections implements Correctable<Contribution> {
             TeamAccess team,
             DirectorMoneyNotifier director,
             CommunityCalendar calendar,
-            FormerContributors former) {
+            MistakenContributorRemoval former) {
         this.list = list;
         this.table = table;
         this.form = form;

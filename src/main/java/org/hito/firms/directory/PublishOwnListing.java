@@ -6,10 +6,10 @@ import org.hito.firms.directory.FirmAccountDirectory.Participant;
 import org.hito.identity.OpenToFirms;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.CommandFormPage;
 import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.StartFormPage;
 import org.springframework.ui.Model;
 
 /** Lets a signed-in firm publish or change its own entry in the business directory. */
@@ -41,7 +41,7 @@ public class PublishOwnListing implements FormCommand<Participant, Listing>, Edi
     }
 
     @Override
-    public StartFormPage.PageLayout layout(StartFormPage.PageLayout standard, Participant own, Model model) {
+    public CommandFormPage.PageLayout layout(CommandFormPage.PageLayout standard, Participant own, Model model) {
         return standard.keepingDraftsAt(standard.path() + "/draft");
     }
 

@@ -19,10 +19,10 @@ import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.CommandFormPage;
 import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.StartFormPage;
 import org.hito.workflow.task.TaskForms;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
@@ -91,7 +91,7 @@ public class AnswerNeed implements FormCommand<Need, None> {
     }
 
     @Override
-    public StartFormPage.PageLayout layout(StartFormPage.PageLayout standard, Need need, Model model) {
+    public CommandFormPage.PageLayout layout(CommandFormPage.PageLayout standard, Need need, Model model) {
         return Needs.withFirm(standard, need);
     }
 

@@ -12,7 +12,7 @@ import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
 import org.hito.platform.list.SqlSource;
 import org.hito.platform.past.AsOfReader;
-import org.hito.workflow.task.StartFormPage;
+import org.hito.workflow.task.CommandFormPage;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -111,7 +111,7 @@ public class Needs implements SubjectLoader<Need> {
     }
 
     /** Adds the firm to the subject line of a form page. */
-    public static StartFormPage.PageLayout withFirm(StartFormPage.PageLayout page, Need need) {
+    public static CommandFormPage.PageLayout withFirm(CommandFormPage.PageLayout page, Need need) {
         Need.Firm firm = need.firm();
         return firm == null ? page : page.about(firm.name() + ": " + need.what());
     }

@@ -12,10 +12,10 @@ import org.hito.initiative.TeamAccess;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.CommandFormPage;
 import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.StartFormPage;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.ui.Model;
@@ -66,7 +66,7 @@ public class RecordOutcome implements FormCommand<Need, None> {
     }
 
     @Override
-    public StartFormPage.PageLayout layout(StartFormPage.PageLayout standard, Need need, Model model) {
+    public CommandFormPage.PageLayout layout(CommandFormPage.PageLayout standard, Need need, Model model) {
         return Needs.withFirm(standard, need);
     }
 

@@ -8,8 +8,8 @@ import org.hito.firms.referral.Referral.ReferralOutcome;
 import org.hito.register.AddRecord;
 import org.hito.register.Register;
 import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.CommandFormPage;
 import org.hito.workflow.task.FormInput;
-import org.hito.workflow.task.StartFormPage;
 import org.springframework.http.HttpStatus;
 import org.springframework.ui.Model;
 import tools.jackson.databind.node.ObjectNode;
@@ -38,7 +38,7 @@ public class ReferNeed extends AddRecord<Need, Referral> {
     }
 
     @Override
-    public StartFormPage.PageLayout layout(StartFormPage.PageLayout standard, Need need, Model model) {
+    public CommandFormPage.PageLayout layout(CommandFormPage.PageLayout standard, Need need, Model model) {
         return Needs.withFirm(standard, need);
     }
 }

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.form.FormField;
-import org.hito.workflow.region.OwnVariables;
+import org.hito.workflow.region.CustomVariables;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 import org.w3c.dom.Element;
@@ -118,7 +118,7 @@ class AnswerConditions {
                             .isEmpty())
                     .ifPresent(schema -> {
                         Map<String, String> english = texts.english(form);
-                        for (OwnVariables.Variable answer : OwnVariables.readableAnswers(schema)) {
+                        for (CustomVariables.Variable answer : CustomVariables.readableAnswers(schema)) {
                             FormField field = schema.field(answer.name()).orElseThrow();
                             byKey.put(
                                     answer.name(),
@@ -130,7 +130,7 @@ class AnswerConditions {
     }
 
     private static List<Offer> offers(
-            OwnVariables.Variable answer, FormField field, String textKey, Map<String, String> english) {
+            CustomVariables.Variable answer, FormField field, String textKey, Map<String, String> english) {
         String name = answer.name();
         BilingualText question = new BilingualText(field.label(), english.getOrDefault(textKey, ""));
         return switch (answer.kind()) {

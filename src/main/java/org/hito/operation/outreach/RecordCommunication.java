@@ -14,9 +14,9 @@ import org.hito.platform.CurrentUser;
 import org.hito.register.AddRecord;
 import org.hito.register.Register;
 import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.CommandFormPage;
 import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.StartFormPage;
 import org.hito.workflow.task.TaskForms;
 import org.springframework.http.HttpStatus;
 import org.springframework.ui.Model;
@@ -135,7 +135,7 @@ public class RecordCommunication extends AddRecord<Initiative, Communication> im
     }
 
     @Override
-    public StartFormPage.PageLayout layout(StartFormPage.PageLayout standard, Initiative initiative, Model model) {
+    public CommandFormPage.PageLayout layout(CommandFormPage.PageLayout standard, Initiative initiative, Model model) {
         return standard.about(null);
     }
 

@@ -156,11 +156,11 @@ class EnrolmentRecords implements RecordDeclaration {
                                 ENROLMENT,
                                 STANDS.keySet(),
                                 List.of(ENROLMENT),
-                                List.of(EnrolmentFirmReading.FIRM),
+                                List.of(EnrolmentFirmAuditReader.FIRM),
                                 Match.LAST,
-                                of(EnrolmentFirmReading.FIRM),
-                                new EnrolmentFirmReading(jdbc))
-                        .since(EnrolmentFirmReading.FIRM)
+                                of(EnrolmentFirmAuditReader.FIRM),
+                                new EnrolmentFirmAuditReader(jdbc))
+                        .since(EnrolmentFirmAuditReader.FIRM)
                         .alwaysEntered(),
                 new Comparison(
                                 ENROLMENT,

@@ -11,9 +11,9 @@ import org.hito.command.Versioned;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.CommandFormPage;
 import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
-import org.hito.workflow.task.StartFormPage;
 import org.hito.workflow.task.StartFormSubject;
 import org.hito.workflow.task.TaskForms;
 import org.jspecify.annotations.Nullable;
@@ -83,7 +83,8 @@ public class ChangeOrganisation
     }
 
     @Override
-    public StartFormPage.PageLayout layout(StartFormPage.PageLayout standard, Organisation organisation, Model model) {
+    public CommandFormPage.PageLayout layout(
+            CommandFormPage.PageLayout standard, Organisation organisation, Model model) {
         return form.warnOfSimilar(standard, name -> newlySimilar(organisation, name));
     }
 

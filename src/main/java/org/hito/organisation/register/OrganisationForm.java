@@ -7,8 +7,8 @@ import java.util.function.Function;
 import org.hito.form.FieldError;
 import org.hito.platform.TaxId;
 import org.hito.workflow.task.Answers;
+import org.hito.workflow.task.CommandFormPage;
 import org.hito.workflow.task.FormInput;
-import org.hito.workflow.task.StartFormPage;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
@@ -33,19 +33,19 @@ class OrganisationForm {
     }
 
     /** Asks the user before saving whether one of the similar organisations is meant. */
-    StartFormPage.PageLayout warnOfSimilar(
-            StartFormPage.PageLayout page, Function<String, List<Organisation>> similarTo) {
+    CommandFormPage.PageLayout warnOfSimilar(
+            CommandFormPage.PageLayout page, Function<String, List<Organisation>> similarTo) {
         return page.warning(
                 "actor.similar.other", data -> similarTo.apply(data.path("name").asString("")).stream()
                         .map(this::warning)
                         .toList());
     }
 
-    private StartFormPage.PageLayout.Warning warning(Organisation similar) {
+    private CommandFormPage.PageLayout.Warning warning(Organisation similar) {
         TaxId taxId = similar.taxId();
-        return new StartFormPage.PageLayout.Warning(
+        return new CommandFormPage.PageLayout.Warning(
                 text("actor.similar.registered", similar.name(), taxId == null ? 0 : 1, taxId == null ? "" : taxId),
-                new StartFormPage.PageLayout.Crumb("/actors/" + similar.id(), text("actor.similar.look")),
+                new CommandFormPage.PageLayout.Crumb("/actors/" + similar.id(), text("actor.similar.look")),
                 "name");
     }
 

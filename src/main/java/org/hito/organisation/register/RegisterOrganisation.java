@@ -6,9 +6,9 @@ import org.hito.command.None;
 import org.hito.command.Redirect;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.CommandFormPage;
 import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
-import org.hito.workflow.task.StartFormPage;
 import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpStatus;
 import org.springframework.ui.Model;
@@ -46,7 +46,7 @@ public class RegisterOrganisation implements FormCommand<None, Organisation> {
     }
 
     @Override
-    public StartFormPage.PageLayout layout(StartFormPage.PageLayout standard, None none, Model model) {
+    public CommandFormPage.PageLayout layout(CommandFormPage.PageLayout standard, None none, Model model) {
         return form.warnOfSimilar(standard, organisations::similar);
     }
 

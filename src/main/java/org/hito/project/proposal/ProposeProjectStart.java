@@ -22,10 +22,10 @@ import org.hito.project.document.ReadProject;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAccess;
 import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.CommandFormPage;
 import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.StartFormPage;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.http.HttpStatus;
@@ -151,7 +151,7 @@ public class ProposeProjectStart
     }
 
     @Override
-    public StartFormPage.PageLayout layout(StartFormPage.PageLayout standard, Initiative initiative, Model model) {
+    public CommandFormPage.PageLayout layout(CommandFormPage.PageLayout standard, Initiative initiative, Model model) {
         return initiativeAccess.seesMoreThanName(initiative) ? standard : standard.back("/projects", initiative.name());
     }
 

@@ -12,8 +12,8 @@ import org.hito.request.Request;
 import org.hito.request.RequestTypes;
 import org.hito.request.StartRequest;
 import org.hito.workflow.engine.StartableProcess;
-import org.hito.workflow.task.StartFormPage;
-import org.hito.workflow.task.StartFormPage.PageLayout;
+import org.hito.workflow.task.CommandFormPage;
+import org.hito.workflow.task.CommandFormPage.PageLayout;
 import org.hito.workflow.task.StartForms;
 import org.hito.workflow.task.TaskForms;
 import org.springframework.context.MessageSource;
@@ -39,12 +39,12 @@ class StartRequestPages {
 
     private final RequestTypes types;
     private final StartForms forms;
-    private final StartFormPage page;
+    private final CommandFormPage page;
     private final Commands commands;
     private final MessageSource messages;
 
     StartRequestPages(
-            RequestTypes types, StartForms forms, StartFormPage page, Commands commands, MessageSource messages) {
+            RequestTypes types, StartForms forms, CommandFormPage page, Commands commands, MessageSource messages) {
         this.types = types;
         this.forms = forms;
         this.page = page;

@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import org.hito.platform.BadInput;
-import org.hito.workflow.region.OwnVariables;
+import org.hito.workflow.region.CustomVariables;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,7 +48,7 @@ record TypedVariable(@Nullable String type, @Nullable Object value, @Nullable Ma
                         case "boolean" -> text.matches("true|false") ? Boolean.valueOf(text) : null;
                         case "short", "integer", "long" -> Long.valueOf(text);
                         case "double", "bigdecimal" ->
-                            OwnVariables.number(BigDecimal.valueOf(Double.parseDouble(text)));
+                            CustomVariables.number(BigDecimal.valueOf(Double.parseDouble(text)));
                         case "date" ->
                             LocalDate.ofInstant(DATE_FORMAT.parse(text, Instant::from), zone)
                                     .toString();

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.hito.platform.BadInput;
-import org.hito.workflow.region.OwnVariables;
-import org.hito.workflow.region.OwnVariables.Kind;
+import org.hito.workflow.region.CustomVariables;
+import org.hito.workflow.region.CustomVariables.Kind;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,10 +41,10 @@ record WorkerResults(Map<String, @Nullable Object> values, List<String> ignored)
 
     /** @param completed whether the results on which the model decides are required */
     static WorkerResults of(
-            Map<String, TypedVariable> sent, OwnVariables own, String element, boolean completed, ZoneId zone) {
+            Map<String, TypedVariable> sent, CustomVariables own, String element, boolean completed, ZoneId zone) {
         Map<String, @Nullable Object> values = new TreeMap<>();
         List<String> ignored = new ArrayList<>(sent.keySet());
-        for (OwnVariables.Variable result : own.setBy(element)) {
+        for (CustomVariables.Variable result : own.setBy(element)) {
             String source = own.externalStep(element).source(result.name());
             TypedVariable variable = sent.get(source);
             ignored.remove(source);

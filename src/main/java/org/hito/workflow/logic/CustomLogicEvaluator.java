@@ -10,9 +10,9 @@ import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.workflow.engine.Decisions;
-import org.hito.workflow.region.OwnVariables;
-import org.hito.workflow.region.OwnVariables.Kind;
-import org.hito.workflow.region.OwnVariables.RuleTask;
+import org.hito.workflow.region.CustomVariables;
+import org.hito.workflow.region.CustomVariables.Kind;
+import org.hito.workflow.region.CustomVariables.RuleTask;
 import org.hito.workflow.task.TaskScope;
 import org.hito.workflow.task.TaskScopes;
 import org.jspecify.annotations.Nullable;
@@ -128,7 +128,7 @@ class CustomLogicEvaluator {
                         .map(it -> it.scope(process, execution.getProcessBusinessKey())));
     }
 
-    private OwnVariables variables(ExecutionEntity execution) {
+    private CustomVariables variables(ExecutionEntity execution) {
         return answers.variables(execution.getProcessDefinitionId());
     }
 }

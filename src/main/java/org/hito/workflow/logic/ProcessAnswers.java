@@ -16,10 +16,10 @@ import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.repository.ProcessDefinition;
 import org.hito.workflow.prefill.FormAnswerSource;
 import org.hito.workflow.region.ConnectedModel;
+import org.hito.workflow.region.CustomVariables;
+import org.hito.workflow.region.CustomVariables.Kind;
+import org.hito.workflow.region.CustomVariables.MemberAnswers;
 import org.hito.workflow.region.MemberCondition;
-import org.hito.workflow.region.OwnVariables;
-import org.hito.workflow.region.OwnVariables.Kind;
-import org.hito.workflow.region.OwnVariables.MemberAnswers;
 import org.hito.workflow.task.FormEntries;
 import org.hito.workflow.task.FormEntry;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +43,7 @@ public class ProcessAnswers {
     private final List<FormAnswerSource> given;
     private final JdbcClient jdbc;
     private final JsonMapper json;
-    private final Map<String, OwnVariables> byDefinition = new ConcurrentHashMap<>();
+    private final Map<String, CustomVariables> byDefinition = new ConcurrentHashMap<>();
 
     ProcessAnswers(
             RepositoryService repository,
@@ -63,18 +63,18 @@ public class ProcessAnswers {
         return variables(definitionId).answers().getOrDefault(form, List.of()).stream()
                 .filter(it -> !Objects.equals(
                         value(it.kind(), before.path(it.name())), value(it.kind(), after.path(it.name()))))
-                .map(OwnVariables.Variable::name)
+                .map(CustomVariables.Variable::name)
                 .toList();
     }
 
-    public OwnVariables variables(String definitionId) {
+    public CustomVariables variables(String definitionId) {
         return byDefinition.computeIfAbsent(definitionId, this::load);
     }
 
     /** The newest answer. Without one, a checkbox is false and anything else is null. */
     @Nullable
     Object latest(DelegateExecution execution, String name, Supplier<Optional<UUID>> initiative) {
-        OwnVariables own = variables(execution.getProcessDefinitionId());
+        CustomVariables own = variables(execution.getProcessDefinitionId());
         String businessKey = execution.getProcessBusinessKey();
         Optional<MemberAnswers> members = own.memberAnswers(name);
         if (members.isPresent()) {
@@ -120,7 +120,7 @@ public class ProcessAnswers {
                 .stream()
                 .map(data -> step.answers().stream()
                         .collect(Collectors.toMap(
-                                OwnVariables.Variable::name,
+                                CustomVariables.Variable::name,
                                 it -> Optional.ofNullable(value(it.kind(), data.path(it.name()))))))
                 .toList();
     }
@@ -128,12 +128,12 @@ public class ProcessAnswers {
     private static @Nullable Object value(Kind kind, JsonNode answer) {
         return switch (kind) {
             case BOOLEAN -> answer.isBoolean() && answer.booleanValue();
-            case NUMBER -> answer.isNumber() ? OwnVariables.number(answer.decimalValue()) : null;
+            case NUMBER -> answer.isNumber() ? CustomVariables.number(answer.decimalValue()) : null;
             case CHOICE, DATE, TEXT -> answer.isString() ? answer.stringValue() : null;
         };
     }
 
-    private OwnVariables load(String definitionId) {
+    private CustomVariables load(String definitionId) {
         ProcessDefinition definition = repository.getProcessDefinition(definitionId);
         Map<String, byte[]> files = new HashMap<>();
         repository
@@ -141,6 +141,6 @@ public class ProcessAnswers {
                 .forEach(it -> files.put(it.getName(), it.getBytes()));
         String file = definition.getResourceName();
         // The engine's cached model is not safe to read from several threads.
-        return OwnVariables.of(file, ConnectedModel.read(Objects.requireNonNull(files.get(file))), files, Set.of());
+        return CustomVariables.of(file, ConnectedModel.read(Objects.requireNonNull(files.get(file))), files, Set.of());
     }
 }

@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import org.camunda.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 import org.camunda.bpm.engine.impl.persistence.entity.ExecutionEntity;
 import org.hito.initiative.Initiatives;
+import org.hito.workflow.region.CustomVariables;
 import org.hito.workflow.region.ExternalStep;
-import org.hito.workflow.region.OwnVariables;
 import org.hito.workflow.task.ProjectNames;
 import org.hito.workflow.task.TaskScope;
 import org.jspecify.annotations.Nullable;
@@ -65,7 +65,7 @@ public class WorkerInputs {
     private @Nullable Object value(ExecutionEntity execution, Map<String, String> context, String name) {
         Object value = context.containsKey(name) ? context.get(name) : logic.value(execution, name);
         boolean date = answers.variables(execution.getProcessDefinitionId()).named(name).stream()
-                .anyMatch(it -> it.kind() == OwnVariables.Kind.DATE);
+                .anyMatch(it -> it.kind() == CustomVariables.Kind.DATE);
         return date && value instanceof String day ? LocalDate.parse(day) : value;
     }
 

@@ -6,8 +6,8 @@ import java.util.UUID;
 import org.hito.form.FormField;
 import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.logic.ProcessAnswers;
-import org.hito.workflow.region.OwnVariables;
-import org.hito.workflow.region.OwnVariables.Variable;
+import org.hito.workflow.region.CustomVariables;
+import org.hito.workflow.region.CustomVariables.Variable;
 import org.hito.workflow.task.FormEntries;
 import org.hito.workflow.task.FormEntry;
 import org.hito.workflow.task.FormTextSource;
@@ -39,12 +39,12 @@ class OutdatedAnswers {
 
     /** @param businessKey the record that the process is about */
     List<OutdatedAnswer> of(String definition, String businessKey, UUID initiative) {
-        OwnVariables read = answers.variables(definition);
+        CustomVariables read = answers.variables(definition);
         List<OutdatedAnswer> outdated = new ArrayList<>();
         read.answers().forEach((form, variables) -> entries.newestAbout(businessKey, form)
                 .ifPresent(entry -> outdated.addAll(in(entry, variables, definition))));
         for (String name : read.names()) {
-            for (OwnVariables.Source source : read.sources(name)) {
+            for (CustomVariables.Source source : read.sources(name)) {
                 entries.newestAbout(source.ofInitiative() ? initiative.toString() : businessKey, source.form())
                         .ifPresent(entry -> outdated.addAll(in(entry, read.named(name), definition)));
             }

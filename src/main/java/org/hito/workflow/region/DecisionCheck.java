@@ -8,10 +8,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.dmn.HitPolicy;
+import org.hito.workflow.region.CustomVariables.Kind;
 import org.hito.workflow.region.DmnTable.Column;
 import org.hito.workflow.region.DmnTable.Rule;
 import org.hito.workflow.region.ModelFault.Severity;
-import org.hito.workflow.region.OwnVariables.Kind;
 import org.jspecify.annotations.Nullable;
 
 /** Checks a chamber's own decision table, or its replacement for one of Hito's. A replacement changes only the rules. */
@@ -86,7 +86,7 @@ final class DecisionCheck {
             report("", "dmn-output");
         }
         table.inputs().stream()
-                .filter(it -> !OwnVariables.NAME.matcher(it.name()).matches())
+                .filter(it -> !CustomVariables.NAME.matcher(it.name()).matches())
                 .forEach(it -> report(it.id(), "dmn-input", it.name()));
         List<Column> untyped = table.columns()
                 .filter(it -> !DmnTable.TYPES.containsKey(it.type()))

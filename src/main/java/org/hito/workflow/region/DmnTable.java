@@ -15,7 +15,7 @@ import org.camunda.bpm.model.dmn.instance.DecisionTable;
 import org.camunda.bpm.model.dmn.instance.Input;
 import org.camunda.bpm.model.dmn.instance.Output;
 import org.camunda.bpm.model.dmn.instance.Text;
-import org.hito.workflow.region.OwnVariables.Kind;
+import org.hito.workflow.region.CustomVariables.Kind;
 import org.jspecify.annotations.Nullable;
 
 /** The columns and cells of a DMN file that holds exactly one decision table. */

@@ -18,12 +18,12 @@ final class ExternalTaskCheck {
     private static final Pattern EXPRESSION = Pattern.compile("[$#]\\{");
 
     private final String file;
-    private final OwnVariables own;
+    private final CustomVariables own;
     private final Set<String> passable = new TreeSet<>(ExternalStep.CONTEXT);
     private final List<ModelFault> faults;
 
     /** @param hitoVariables those that a chamber's own logic may read */
-    ExternalTaskCheck(String file, OwnVariables own, Set<String> hitoVariables, List<ModelFault> faults) {
+    ExternalTaskCheck(String file, CustomVariables own, Set<String> hitoVariables, List<ModelFault> faults) {
         this.file = file;
         this.own = own;
         this.faults = faults;

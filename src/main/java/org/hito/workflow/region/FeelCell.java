@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import org.hito.workflow.region.OwnVariables.Kind;
+import org.hito.workflow.region.CustomVariables.Kind;
 import org.jspecify.annotations.Nullable;
 
 /** An input cell of a decision table, in a closed subset of FEEL: constants, comparisons, ranges, lists of these, and {@code not(...)}. */

@@ -15,8 +15,8 @@ import org.camunda.bpm.model.bpmn.instance.BusinessRuleTask;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.Task;
 import org.hito.form.FormField;
-import org.hito.workflow.region.OwnVariables.Kind;
-import org.hito.workflow.region.OwnVariables.Variable;
+import org.hito.workflow.region.CustomVariables.Kind;
+import org.hito.workflow.region.CustomVariables.Variable;
 
 /** Checks a chamber's own logic: the answers that conditions read, business rule tasks and external tasks. */
 final class LogicCheck {
@@ -46,7 +46,7 @@ final class LogicCheck {
         this.faults = faults;
     }
 
-    void check(String file, BpmnModelInstance model, OwnVariables own) {
+    void check(String file, BpmnModelInstance model, CustomVariables own) {
         ModelFiles.withForms(model).forEach(it -> answers(file, it, own));
         model.getModelElementsByType(BusinessRuleTask.class).forEach(it -> ruleTask(file, it, own));
         new ExternalTaskCheck(file, own, TABLE_INPUTS.keySet(), faults).check(model);
@@ -55,7 +55,7 @@ final class LogicCheck {
                 faults.add(ModelFault.error(file, "", "answer-types", name));
             }
             Set<String> forms = own.sources(name).stream()
-                    .map(OwnVariables.Source::form)
+                    .map(CustomVariables.Source::form)
                     .collect(Collectors.toCollection(TreeSet::new));
             if (forms.size() > 1) {
                 faults.add(ModelFault.error(file, "", "answer-ambiguous", name, String.join(", ", forms)));
@@ -77,7 +77,7 @@ final class LogicCheck {
         }
     }
 
-    private void answers(String file, FlowNode task, OwnVariables own) {
+    private void answers(String file, FlowNode task, CustomVariables own) {
         for (String key : keys(file, task, all)) {
             if (!own.isRead(key) || own.names().contains(key)) {
                 continue;
@@ -97,7 +97,7 @@ final class LogicCheck {
     }
 
     private static List<String> keys(String file, FlowNode task, Map<String, byte[]> files) {
-        return FormField.flatten(OwnVariables.fields(file, task, files)).stream()
+        return FormField.flatten(CustomVariables.fields(file, task, files)).stream()
                 .map(FormField::key)
                 .toList();
     }
@@ -105,11 +105,11 @@ final class LogicCheck {
     private boolean isReadByShippedModel(String file, String name) {
         byte[] content = shipped.get(file);
         return content != null
-                && OwnVariables.namesInConditions(Bpmn.readModelFromStream(new ByteArrayInputStream(content)))
+                && CustomVariables.namesInConditions(Bpmn.readModelFromStream(new ByteArrayInputStream(content)))
                         .contains(name);
     }
 
-    private void ruleTask(String file, BusinessRuleTask task, OwnVariables own) {
+    private void ruleTask(String file, BusinessRuleTask task, CustomVariables own) {
         String decision = task.getCamundaDecisionRef();
         String delegate = task.getCamundaDelegateExpression();
         if (decision == null && delegate != null) {
@@ -146,7 +146,7 @@ final class LogicCheck {
         }
     }
 
-    private void input(String file, BusinessRuleTask task, OwnVariables own, DmnTable table, int index) {
+    private void input(String file, BusinessRuleTask task, CustomVariables own, DmnTable table, int index) {
         DmnTable.Column column = table.inputs().get(index);
         List<Variable> sources = own.named(column.name());
         Kind kind = sources.isEmpty()

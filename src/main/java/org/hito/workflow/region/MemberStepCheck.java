@@ -31,7 +31,7 @@ final class MemberStepCheck {
         this.faults = faults;
     }
 
-    void check(BpmnModelInstance model, OwnVariables own) {
+    void check(BpmnModelInstance model, CustomVariables own) {
         model.getModelElementsByType(MultiInstanceLoopCharacteristics.class).forEach(this::loop);
         for (SequenceFlow flow : model.getModelElementsByType(SequenceFlow.class)) {
             for (String name : Expressions.variablesIn(MemberCondition.rewrite(DiagramGraph.condition(flow)))) {
@@ -57,7 +57,7 @@ final class MemberStepCheck {
         }
     }
 
-    private void condition(SequenceFlow flow, String name, MemberCondition condition, OwnVariables own) {
+    private void condition(SequenceFlow flow, String name, MemberCondition condition, CustomVariables own) {
         Set<Optional<Boolean>> results = own.memberAnswers(name).stream()
                 .flatMap(it -> SimulatedVariables.samples(it.answers(), condition.expression()))
                 .map(it -> Conditions.evaluate(condition.expression(), it))

@@ -55,12 +55,12 @@ final class ProcessCheck {
     }
 
     /** @param drawn the model before it is {@linkplain ConnectedModel connected} */
-    void check(BpmnModelInstance drawn, BpmnModelInstance model, OwnVariables own) {
+    void check(BpmnModelInstance drawn, BpmnModelInstance model, CustomVariables own) {
         process(model);
         Set<String> readable = new HashSet<>(own.names());
         readable.addAll(own.unreadAnswers());
         // MemberStepCheck explains what is wrong with these.
-        OwnVariables.namesInConditions(model).stream()
+        CustomVariables.namesInConditions(model).stream()
                 .filter(it -> MemberCondition.of(it).isPresent())
                 .forEach(readable::add);
         RequestModel.of(model).ifPresent(it -> readable.add(RequestModel.APPROVED));

@@ -71,7 +71,7 @@ final class ReleaseCheck {
             return;
         }
         BpmnModelInstance model = ConnectedModel.connect(drawn.clone());
-        OwnVariables own = OwnVariables.of(file, model, all, vocabulary.variables());
+        CustomVariables own = CustomVariables.of(file, model, all, vocabulary.variables());
         new ProcessCheck(file, vocabulary, it -> contains(all, it), faults).check(drawn, model, own);
         new MemberStepCheck(file, vocabulary, shipped.keySet(), faults).check(model, own);
         CustomCallActivityCheck.check(file, model, all, faults);

@@ -36,7 +36,7 @@ final class RuleCoverage {
             List<FeelCell> column = cells.get(i);
             Set<BitSet> sets = new HashSet<>();
             samples(columns.get(i), column, anyValue).forEach(it -> sets.add(matching(column, it)));
-            if (anyValue && columns.get(i).kind() != OwnVariables.Kind.BOOLEAN) {
+            if (anyValue && columns.get(i).kind() != CustomVariables.Kind.BOOLEAN) {
                 sets.add(matching(column, null));
             }
             matches.add(sets);

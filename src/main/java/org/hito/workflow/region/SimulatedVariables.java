@@ -37,7 +37,7 @@ final class SimulatedVariables {
     private final Map<String, Map<String, List<Optional<Object>>>> sets = new HashMap<>();
     private final Map<List<String>, Boolean> needed = new HashMap<>();
 
-    SimulatedVariables(FlowIndex index, OwnVariables own) {
+    SimulatedVariables(FlowIndex index, CustomVariables own) {
         this.index = index;
         for (Node node : index.nodes()) {
             Set<String> read = readInExpressions(node.element());
@@ -107,7 +107,7 @@ final class SimulatedVariables {
     }
 
     /** A number, date or text is tried at and beside each constant that it is compared with. */
-    private List<Optional<Object>> samples(OwnVariables.Variable variable) {
+    private List<Optional<Object>> samples(CustomVariables.Variable variable) {
         List<String> conditions = index.nodes().stream()
                 .flatMap(it -> it.outgoing().stream())
                 .filter(it -> readBy(it.id()).contains(variable.name()))
@@ -117,16 +117,16 @@ final class SimulatedVariables {
     }
 
     /** Every combination of the answers that can make a difference to a condition. */
-    static Stream<Map<String, Optional<Object>>> samples(List<OwnVariables.Variable> answers, String condition) {
+    static Stream<Map<String, Optional<Object>>> samples(List<CustomVariables.Variable> answers, String condition) {
         return combinations(answers.stream()
-                .collect(Collectors.toMap(OwnVariables.Variable::name, it -> samples(it, List.of(condition)))));
+                .collect(Collectors.toMap(CustomVariables.Variable::name, it -> samples(it, List.of(condition)))));
     }
 
-    private static List<Optional<Object>> samples(OwnVariables.Variable variable, List<String> conditions) {
+    private static List<Optional<Object>> samples(CustomVariables.Variable variable, List<String> conditions) {
         Stream<String> constants = conditions.stream().flatMap(Expressions::constantsIn);
         Stream<?> values = !variable.values().isEmpty()
                 ? variable.values().stream()
-                : variable.kind() == OwnVariables.Kind.NUMBER ? numbersAround(constants) : textsAround(constants);
+                : variable.kind() == CustomVariables.Kind.NUMBER ? numbersAround(constants) : textsAround(constants);
         return Stream.concat(
                         values.map(Optional::<Object>of),
                         Stream.of(Optional.empty()).filter(it -> variable.nullable()))
@@ -141,7 +141,7 @@ final class SimulatedVariables {
                 .stream()
                         .map(BigDecimal::new)
                         .flatMap(it -> Stream.of(it.subtract(SMALL_STEP), it, it.add(SMALL_STEP)))
-                        .map(OwnVariables::number);
+                        .map(CustomVariables::number);
     }
 
     /** The sign "!" sorts before every date and word, and "~" after them. */

@@ -31,7 +31,7 @@ final class SimulationCheck {
     private final String process;
     private final Set<ModelFault> faults = new LinkedHashSet<>();
 
-    private record Run(FlowIndex index, Map<String, String> steps, OwnVariables own, Report report) {}
+    private record Run(FlowIndex index, Map<String, String> steps, CustomVariables own, Report report) {}
 
     private SimulationCheck(String file) {
         this.file = file;
@@ -56,12 +56,12 @@ final class SimulationCheck {
     private Run run(BpmnModelInstance model, StandardSteps standardSteps, Map<String, byte[]> files) {
         FlowIndex index = new FlowIndex(model);
         Map<String, String> steps = standardSteps.in(index);
-        OwnVariables own = OwnVariables.of(file, model, files, Set.of());
+        CustomVariables own = CustomVariables.of(file, model, files, Set.of());
         // What starts in the middle has passed none of the other processes.
         Map<String, Optional<Object>> unanswered = own.all().stream()
                 .filter(it -> !own.sources(it.name()).isEmpty())
                 .collect(Collectors.toMap(
-                        OwnVariables.Variable::name,
+                        CustomVariables.Variable::name,
                         it -> it.nullable() ? Optional.empty() : Optional.of(false),
                         (first, second) -> first));
         List<Marking> starts = Stream.concat(
@@ -120,7 +120,7 @@ final class SimulationCheck {
     private static Stream<String> ownAnswers(Run run, String step) {
         return run.index().node(step).element() instanceof UserTask task
                 ? run.own().answers().getOrDefault(ModelFiles.formRef(task), List.of()).stream()
-                        .map(OwnVariables.Variable::name)
+                        .map(CustomVariables.Variable::name)
                 : Stream.empty();
     }
 

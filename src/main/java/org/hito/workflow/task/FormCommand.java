@@ -32,7 +32,7 @@ public interface FormCommand<S, R> extends Command<S, R> {
     }
 
     /** Changes the page around the form, for example by adding warnings or model attributes. */
-    default StartFormPage.PageLayout layout(StartFormPage.PageLayout standard, S subject, Model model) {
+    default CommandFormPage.PageLayout layout(CommandFormPage.PageLayout standard, S subject, Model model) {
         return standard;
     }
 }

@@ -21,11 +21,11 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 /** Serves the API route and the form page of one form command. */
 @TodayOnly
 record FormCommandHandler<S, R>(
-        CommandDefinition<S, R> definition, FormCommands forms, StartFormPage pages, MessageSource messages)
+        CommandDefinition<S, R> definition, FormCommands forms, CommandFormPage pages, MessageSource messages)
         implements CommandHandler {
 
     /** One request for the form page. */
-    private record Visit<S>(Target target, S subject, TaskForms.PreparedForm form, StartFormPage.PageLayout layout) {}
+    private record Visit<S>(Target target, S subject, TaskForms.PreparedForm form, CommandFormPage.PageLayout layout) {}
 
     ResponseEntity<Object> api(HttpServletRequest request, @RequestBody FormDataRequest sent) {
         Target target = definition.api().target(request);
@@ -63,21 +63,21 @@ record FormCommandHandler<S, R>(
         S subject = definition.subjects().find(target);
         TaskForms.PreparedForm form = forms.permittedForm(definition, subject, target, toFillIn);
         if (definition.command() instanceof Edit) {
-            StartFormPage.editing(form, model);
+            CommandFormPage.editing(form, model);
         }
         CommandForm page = FormCommands.page(definition);
         String title = definition.subjects().title(subject);
         String backLabel = page.backLabel().isEmpty()
                 ? Objects.requireNonNullElse(title, "")
                 : messages.getMessage(page.backLabel(), null, LocaleContextHolder.getLocale());
-        StartFormPage.PageLayout standard = new StartFormPage.PageLayout(
+        CommandFormPage.PageLayout standard = new CommandFormPage.PageLayout(
                 page.title(),
                 page.lead().isEmpty() ? null : page.lead(),
                 page.button().isEmpty() ? page.title() + ".do" : page.button(),
                 title,
                 target.expand(route.path()),
                 page.branching(),
-                new StartFormPage.PageLayout.Crumb(
+                new CommandFormPage.PageLayout.Crumb(
                         definition.back(subject, target).path(), backLabel),
                 definition.subjects().initiative(subject));
         return new Visit<>(

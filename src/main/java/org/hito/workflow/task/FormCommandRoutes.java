@@ -17,11 +17,15 @@ class FormCommandRoutes implements SmartInitializingSingleton {
     private final Commands commands;
     private final CommandRoutes routes;
     private final FormCommands forms;
-    private final StartFormPage pages;
+    private final CommandFormPage pages;
     private final MessageSource messages;
 
     FormCommandRoutes(
-            Commands commands, CommandRoutes routes, FormCommands forms, StartFormPage pages, MessageSource messages) {
+            Commands commands,
+            CommandRoutes routes,
+            FormCommands forms,
+            CommandFormPage pages,
+            MessageSource messages) {
         this.commands = commands;
         this.routes = routes;
         this.forms = forms;

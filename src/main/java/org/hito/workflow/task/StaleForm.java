@@ -15,7 +15,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Thrown when a form is submitted for a record that has changed since the form was opened. The submission is rolled back,
- * and {@link StartFormPage} shows the user's changes merged with the current values.
+ * and {@link CommandFormPage} shows the user's changes merged with the current values.
  */
 public final class StaleForm extends RuntimeException {
 

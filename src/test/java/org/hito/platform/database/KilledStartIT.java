@@ -30,7 +30,7 @@ class KilledStartIT {
     @Test
     void anInterruptedFirstStartIsCarriedOn(@TempDir Path folder) throws Exception {
         for (String trace : TRACES) {
-            try (ChildJvm child = ChildJvm.start(Victim.class, folder.toString(), "never mind")) {
+            try (ChildJvm child = ChildJvm.start(KillableDatabaseProcess.class, folder.toString(), "never mind")) {
                 await().pollDelay(Duration.ZERO)
                         .pollInterval(Duration.ofMillis(5))
                         .atMost(Duration.ofMinutes(2))
@@ -47,7 +47,7 @@ class KilledStartIT {
 
     @Test
     void aRowCommittedBeforeTheKillIsThereAndTheOldServerIsReplaced(@TempDir Path folder) throws Exception {
-        try (ChildJvm child = ChildJvm.start(Victim.class, folder.toString(), "first")) {
+        try (ChildJvm child = ChildJvm.start(KillableDatabaseProcess.class, folder.toString(), "first")) {
             child.awaitLine("committed");
             child.kill();
         }

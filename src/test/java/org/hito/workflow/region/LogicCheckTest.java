@@ -178,7 +178,7 @@ class LogicCheckTest {
                 "< 1, null"
             })
     void the_check_reads_a_cell_as_the_engine_does(String text) {
-        FeelCell cell = FeelCell.parse(text, OwnVariables.Kind.NUMBER).orElseThrow();
+        FeelCell cell = FeelCell.parse(text, CustomVariables.Kind.NUMBER).orElseThrow();
         DmnDecision decision = ENGINE.parseDecision(
                 "risk-class",
                 new ByteArrayInputStream(table("amount", "double", text).getBytes(UTF_8)));

@@ -31,7 +31,7 @@ import org.hito.project.register.Projects;
 import org.hito.testing.Depth;
 import org.hito.testing.ReleaseTestBase;
 import org.hito.workflow.history.HistoryCheck;
-import org.hito.workflow.region.Drawings.OpenTask;
+import org.hito.workflow.region.ModelPathAssertions.OpenTask;
 import org.hito.workflow.region.RandomChange.Answer;
 import org.hito.workflow.task.FormCommands;
 import org.hito.workflow.task.HandleTask;
@@ -194,7 +194,8 @@ class RandomModelChangesIT extends ReleaseTestBase {
         private final String name;
         private final Random random;
         private final Stage stage = creation.registered();
-        private final Drawings drawings = new Drawings(jdbc, repository, stage.initiative());
+        private final ModelPathAssertions modelPathAssertions =
+                new ModelPathAssertions(jdbc, repository, stage.initiative());
         private final String path = "/initiatives/" + stage.initiative();
         private final List<String> log = new ArrayList<>();
         private final Deque<String> processes =
@@ -255,7 +256,7 @@ class RandomModelChangesIT extends ReleaseTestBase {
         private void assertWholeHistory() {
             assertThat(projects.get(project).status()).hasToString("CLOSED");
             assertListsOpen();
-            drawings.assertNoStepLeftOut();
+            modelPathAssertions.assertNoStepLeftOut();
             assertThat(history.of(List.of(stage.initiative().toString(), project.toString()), List.of()))
                     .isEmpty();
             LOG.info("{} ran as drawn: {} events, {} migrations", name, log.size(), migrations);
@@ -313,7 +314,7 @@ class RandomModelChangesIT extends ReleaseTestBase {
         }
 
         private void work(TaskView view) {
-            List<OpenTask> before = drawings.openTasks();
+            List<OpenTask> before = modelPathAssertions.openTasks();
             OpenTask task = before.stream()
                     .filter(it -> it.id().equals(view.id()))
                     .findFirst()
@@ -327,9 +328,9 @@ class RandomModelChangesIT extends ReleaseTestBase {
                 assertThat(before).anyMatch(OpenTask::catchUp);
                 return;
             }
-            List<OpenTask> opened = new ArrayList<>(drawings.openTasks());
+            List<OpenTask> opened = new ArrayList<>(modelPathAssertions.openTasks());
             opened.removeAll(before);
-            drawings.assertFollow(task, opened);
+            modelPathAssertions.assertFollow(task, opened);
             if (!task.element().equals("UserTask_ReworkStep")) {
                 assertConsequences(task, answer, opened);
             }
@@ -372,9 +373,11 @@ class RandomModelChangesIT extends ReleaseTestBase {
         /** A later migration can waive the steps that follow an open catch-up task. */
         private boolean isWaived(OpenTask task, RandomChange change, String form) {
             return task.catchUp()
-                    && drawings.openTasks().stream().noneMatch(it -> it.form().equals(form))
+                    && modelPathAssertions.openTasks().stream()
+                            .noneMatch(it -> it.form().equals(form))
                     && change.model.process().getChildElementsByType(UserTask.class).stream()
-                            .anyMatch(it -> form.equals(it.getCamundaFormRef()) && drawings.isWaived(it.getId()));
+                            .anyMatch(it ->
+                                    form.equals(it.getCamundaFormRef()) && modelPathAssertions.isWaived(it.getId()));
         }
 
         private void migrate(UUID release, String skipped) {

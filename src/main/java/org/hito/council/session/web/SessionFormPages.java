@@ -11,9 +11,9 @@ import org.hito.council.session.web.SavedAgendaApi.AgendaView;
 import org.hito.form.FormSchema;
 import org.hito.platform.Ids;
 import org.hito.platform.past.TodayOnly;
+import org.hito.workflow.task.CommandFormPage;
+import org.hito.workflow.task.CommandFormPage.PageLayout;
 import org.hito.workflow.task.FormCommands;
-import org.hito.workflow.task.StartFormPage;
-import org.hito.workflow.task.StartFormPage.PageLayout;
 import org.hito.workflow.task.TaskForms.PreparedForm;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
@@ -33,7 +33,7 @@ class SessionFormPages {
     private final ConveneWarnings warnings;
     private final SavedAgendaApi agendas;
     private final Bodies bodies;
-    private final StartFormPage page;
+    private final CommandFormPage page;
     private final WaitingMatters matters;
     private final FormCommands forms;
 
@@ -41,7 +41,7 @@ class SessionFormPages {
             ConveneWarnings warnings,
             SavedAgendaApi agendas,
             Bodies bodies,
-            StartFormPage page,
+            CommandFormPage page,
             WaitingMatters matters,
             FormCommands forms) {
         this.warnings = warnings;

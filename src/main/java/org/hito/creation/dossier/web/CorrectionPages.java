@@ -5,8 +5,8 @@ import org.hito.command.NotACommand;
 import org.hito.creation.dossier.DossierCorrections;
 import org.hito.platform.Ids;
 import org.hito.platform.past.TodayOnly;
-import org.hito.workflow.task.StartFormPage;
-import org.hito.workflow.task.StartFormPage.PageLayout;
+import org.hito.workflow.task.CommandFormPage;
+import org.hito.workflow.task.CommandFormPage.PageLayout;
 import org.hito.workflow.task.TaskForms;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -28,10 +28,10 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 class CorrectionPages {
 
     private final DossierCorrections dossierCorrections;
-    private final StartFormPage page;
+    private final CommandFormPage page;
     private final MessageSource messages;
 
-    CorrectionPages(DossierCorrections dossierCorrections, StartFormPage page, MessageSource messages) {
+    CorrectionPages(DossierCorrections dossierCorrections, CommandFormPage page, MessageSource messages) {
         this.dossierCorrections = dossierCorrections;
         this.page = page;
         this.messages = messages;
@@ -42,7 +42,7 @@ class CorrectionPages {
     String form(@PathVariable String id, @PathVariable String form, Model model) {
         UUID initiative = Ids.ofInitiative(id);
         TaskForms.PreparedForm preparedForm = dossierCorrections.form(initiative, form);
-        StartFormPage.editing(preparedForm, model);
+        CommandFormPage.editing(preparedForm, model);
         return page.blank(around(initiative, preparedForm), preparedForm, model);
     }
 
@@ -56,7 +56,7 @@ class CorrectionPages {
             RedirectAttributes flash) {
         UUID initiative = Ids.ofInitiative(id);
         TaskForms.PreparedForm preparedForm = dossierCorrections.form(initiative, form);
-        StartFormPage.editing(preparedForm, model);
+        CommandFormPage.editing(preparedForm, model);
         return page.sent(around(initiative, preparedForm), preparedForm, request, model, data -> {
             dossierCorrections.execute(initiative, form, data);
             flash.addFlashAttribute("notice", "creation.correction.done");

@@ -4,8 +4,8 @@ import org.hito.command.NotACommand;
 import org.hito.firms.directory.PublishOwnListing;
 import org.hito.identity.OpenToFirms;
 import org.hito.platform.Ids;
+import org.hito.workflow.task.CommandFormPage;
 import org.hito.workflow.task.FormCommands;
-import org.hito.workflow.task.StartFormPage;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Controller;
 import org.springframework.util.MultiValueMap;
@@ -23,9 +23,9 @@ import org.springframework.web.bind.annotation.RequestParam;
 class OwnListingDrafts {
 
     private final FormCommands commands;
-    private final StartFormPage page;
+    private final CommandFormPage page;
 
-    OwnListingDrafts(FormCommands commands, StartFormPage page) {
+    OwnListingDrafts(FormCommands commands, CommandFormPage page) {
         this.commands = commands;
         this.page = page;
     }

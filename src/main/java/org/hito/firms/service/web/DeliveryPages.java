@@ -11,9 +11,9 @@ import org.hito.organisation.register.Organisations;
 import org.hito.platform.Ids;
 import org.hito.platform.PageOf;
 import org.hito.platform.past.TodayOnly;
+import org.hito.workflow.task.CommandFormPage;
+import org.hito.workflow.task.CommandFormPage.PageLayout;
 import org.hito.workflow.task.FormCommands;
-import org.hito.workflow.task.StartFormPage;
-import org.hito.workflow.task.StartFormPage.PageLayout;
 import org.hito.workflow.task.TaskForms.PreparedForm;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
@@ -39,14 +39,14 @@ class DeliveryPages {
     private final Services services;
     private final DeliverService deliver;
     private final Organisations organisations;
-    private final StartFormPage page;
+    private final CommandFormPage page;
     private final FormCommands commands;
 
     DeliveryPages(
             Services services,
             DeliverService deliver,
             Organisations organisations,
-            StartFormPage page,
+            CommandFormPage page,
             FormCommands commands) {
         this.services = services;
         this.deliver = deliver;

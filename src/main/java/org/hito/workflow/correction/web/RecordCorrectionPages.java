@@ -12,8 +12,8 @@ import org.hito.form.FormInvalid;
 import org.hito.platform.past.TodayOnly;
 import org.hito.workflow.correction.CorrectRecord;
 import org.hito.workflow.correction.CorrectRecord.CorrectionForm;
-import org.hito.workflow.task.StartFormPage;
-import org.hito.workflow.task.StartFormPage.PageLayout;
+import org.hito.workflow.task.CommandFormPage;
+import org.hito.workflow.task.CommandFormPage.PageLayout;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -31,10 +31,10 @@ class RecordCorrectionPages {
     private final AnnullableRecordLoader records;
     private final CorrectRecord correction;
     private final Commands commands;
-    private final StartFormPage page;
+    private final CommandFormPage page;
 
     RecordCorrectionPages(
-            AnnullableRecordLoader records, CorrectRecord correction, Commands commands, StartFormPage page) {
+            AnnullableRecordLoader records, CorrectRecord correction, Commands commands, CommandFormPage page) {
         this.records = records;
         this.correction = correction;
         this.commands = commands;
@@ -46,7 +46,7 @@ class RecordCorrectionPages {
     String form(HttpServletRequest request, Model model) {
         AnnullableRecord record = records.find(Target.of(request));
         CorrectionForm shown = correction.form(record);
-        StartFormPage.editing(shown.form(), model);
+        CommandFormPage.editing(shown.form(), model);
         return page.blank(around(record, shown), shown.form(), model);
     }
 
@@ -55,7 +55,7 @@ class RecordCorrectionPages {
         Target target = Target.of(request);
         AnnullableRecord record = records.find(target);
         CorrectionForm shown = correction.form(record);
-        StartFormPage.editing(shown.form(), model);
+        CommandFormPage.editing(shown.form(), model);
         return page.sent(around(record, shown), shown.form(), upload, model, data -> {
             try {
                 CorrectRecord.CorrectedRecord done =

@@ -19,18 +19,18 @@ class PhaseImplementationModelTest {
     @RegisterExtension
     static final ProcessEngineCoverageExtension COVERAGE = ModelEngine.coveringAllBut();
 
-    private PhasePlay play;
+    private PhaseModelDriver play;
 
     @BeforeEach
     void phase() {
-        play = new PhasePlay("phase-implementation");
+        play = new PhaseModelDriver("phase-implementation");
     }
 
     @Test
     void runsTheMethodStepByStepAndSubmits() {
         ProcessInstance phase = play.start();
 
-        PhasePlay.work(
+        PhaseModelDriver.work(
                 phase,
                 "PromoteInitiative",
                 "PrioritiseActivities",
@@ -38,29 +38,29 @@ class PhaseImplementationModelTest {
                 "PlanCommunication",
                 "LinkBeneficiaries");
 
-        PhasePlay.submits(phase);
+        PhaseModelDriver.submits(phase);
     }
 
     @Test
     void reopensChosenStepsInALaterRound() {
         ProcessInstance phase = play.inRound(2, "schedule-activities").start();
-        PhasePlay.work(phase, "AnswerRemarks");
+        PhaseModelDriver.work(phase, "AnswerRemarks");
 
-        PhasePlay.rework(phase, "schedule-activities");
+        PhaseModelDriver.rework(phase, "schedule-activities");
 
         assertThat(phase).hasNotPassed("UserTask_PromoteInitiative");
-        PhasePlay.submits(phase);
+        PhaseModelDriver.submits(phase);
     }
 
     @Test
     void asksWhyWhereSomethingDesignedDoesNotExist() {
         ProcessInstance phase = play.withGaps().inRound(2, "link-beneficiaries").start();
-        PhasePlay.work(phase, "AnswerRemarks");
-        PhasePlay.rework(phase, "link-beneficiaries");
+        PhaseModelDriver.work(phase, "AnswerRemarks");
+        PhaseModelDriver.rework(phase, "link-beneficiaries");
 
-        PhasePlay.work(phase, "JustifyGaps");
+        PhaseModelDriver.work(phase, "JustifyGaps");
 
-        PhasePlay.submits(phase);
+        PhaseModelDriver.submits(phase);
     }
 
     @Test

@@ -19,11 +19,11 @@ class PhaseMobilisationModelTest {
     @RegisterExtension
     static final ProcessEngineCoverageExtension COVERAGE = ModelEngine.coveringAllBut();
 
-    private PhasePlay play;
+    private PhaseModelDriver play;
 
     @BeforeEach
     void phase() {
-        play = new PhasePlay("phase-mobilisation");
+        play = new PhaseModelDriver("phase-mobilisation");
     }
 
     @Test
@@ -32,7 +32,7 @@ class PhaseMobilisationModelTest {
 
         workAllSteps(phase);
 
-        PhasePlay.submits(phase);
+        PhaseModelDriver.submits(phase);
     }
 
     @Test
@@ -40,36 +40,36 @@ class PhaseMobilisationModelTest {
         ProcessInstance phase = play.withGaps().start();
         workAllSteps(phase);
 
-        PhasePlay.work(phase, "JustifyGaps");
+        PhaseModelDriver.work(phase, "JustifyGaps");
 
-        PhasePlay.submits(phase);
+        PhaseModelDriver.submits(phase);
     }
 
     @Test
     void reopensChosenStepsInALaterRoundAndChecksAgain() {
         ProcessInstance phase =
                 play.inRound(2, "assess-environment", "record-commitments").start();
-        PhasePlay.work(phase, "AnswerRemarks");
+        PhaseModelDriver.work(phase, "AnswerRemarks");
 
-        PhasePlay.rework(phase, "assess-environment", "record-commitments");
+        PhaseModelDriver.rework(phase, "assess-environment", "record-commitments");
 
         assertThat(phase).hasPassed("ServiceTask_CheckMobilisation").hasNotPassed("UserTask_FormulateHypothesis");
-        PhasePlay.submits(phase);
+        PhaseModelDriver.submits(phase);
     }
 
     @Test
     void submitsAgainWithAnswersAloneWhenNoStepIsReopened() {
         ProcessInstance phase = play.inRound(3).start();
 
-        PhasePlay.work(phase, "AnswerRemarks");
+        PhaseModelDriver.work(phase, "AnswerRemarks");
 
-        PhasePlay.submits(phase);
+        PhaseModelDriver.submits(phase);
     }
 
     @Test
     void noticesADelayWithoutStoppingAnything() {
         ProcessInstance phase = play.start();
-        PhasePlay.work(phase, "FormulateHypothesis");
+        PhaseModelDriver.work(phase, "FormulateHypothesis");
 
         play.passPlannedDate(phase);
 
@@ -77,7 +77,7 @@ class PhaseMobilisationModelTest {
     }
 
     private static void workAllSteps(ProcessInstance phase) {
-        PhasePlay.work(
+        PhaseModelDriver.work(
                 phase,
                 "FormulateHypothesis",
                 "AssessEnvironment",

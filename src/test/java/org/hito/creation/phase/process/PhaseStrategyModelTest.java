@@ -22,29 +22,29 @@ class PhaseStrategyModelTest {
     @RegisterExtension
     static final ProcessEngineCoverageExtension COVERAGE = ModelEngine.coveringAllBut();
 
-    private PhasePlay play;
+    private PhaseModelDriver play;
 
     @BeforeEach
     void phase() {
-        play = new PhasePlay("phase-strategy");
+        play = new PhaseModelDriver("phase-strategy");
     }
 
     @Test
     void runsTheMethodStepByStepAndSubmits() {
         ProcessInstance phase = play.start();
-        PhasePlay.work(phase, "DescribeBackground");
+        PhaseModelDriver.work(phase, "DescribeBackground");
         studyTheCluster(phase);
         validate(phase, true);
 
-        PhasePlay.work(phase, "MapCluster", "DefineVision", "WriteNarrative");
+        PhaseModelDriver.work(phase, "MapCluster", "DefineVision", "WriteNarrative");
 
-        PhasePlay.submits(phase);
+        PhaseModelDriver.submits(phase);
     }
 
     @Test
     void goesBackToTheCharacterisationUntilTheActivityIsValidated() {
         ProcessInstance phase = play.start();
-        PhasePlay.work(phase, "DescribeBackground");
+        PhaseModelDriver.work(phase, "DescribeBackground");
         studyTheCluster(phase);
 
         validate(phase, false);
@@ -57,12 +57,12 @@ class PhaseStrategyModelTest {
     @Test
     void reopensChosenStepsInALaterRound() {
         ProcessInstance phase = play.inRound(2, "map-cluster", "define-vision").start();
-        PhasePlay.work(phase, "AnswerRemarks");
+        PhaseModelDriver.work(phase, "AnswerRemarks");
 
-        PhasePlay.rework(phase, "map-cluster", "define-vision");
+        PhaseModelDriver.rework(phase, "map-cluster", "define-vision");
 
         assertThat(phase).hasNotPassed("UserTask_DescribeBackground");
-        PhasePlay.submits(phase);
+        PhaseModelDriver.submits(phase);
     }
 
     @Test
@@ -75,7 +75,7 @@ class PhaseStrategyModelTest {
     }
 
     private static void studyTheCluster(ProcessInstance phase) {
-        PhasePlay.work(phase, "CharacteriseCluster", "IdentifyMarkets", "IdentifyCriticalActivities");
+        PhaseModelDriver.work(phase, "CharacteriseCluster", "IdentifyMarkets", "IdentifyCriticalActivities");
     }
 
     private static void validate(ProcessInstance phase, boolean validated) {

@@ -26,11 +26,11 @@ class PhaseStructuringModelTest {
     @RegisterExtension
     static final ProcessEngineCoverageExtension COVERAGE = ModelEngine.coveringAllBut("advisory-opinion");
 
-    private PhasePlay play;
+    private PhaseModelDriver play;
 
     @BeforeEach
     void phase() {
-        play = new PhasePlay("phase-structuring");
+        play = new PhaseModelDriver("phase-structuring");
     }
 
     @Test
@@ -39,7 +39,7 @@ class PhaseStructuringModelTest {
 
         workAllSteps(phase);
 
-        PhasePlay.submits(phase);
+        PhaseModelDriver.submits(phase);
     }
 
     @Test
@@ -60,7 +60,7 @@ class PhaseStructuringModelTest {
         complete(task(consultation));
 
         assertThat(phase).hasPassed("CallActivity_ConsultAdvisers", "ServiceTask_CheckReadiness");
-        PhasePlay.submits(phase);
+        PhaseModelDriver.submits(phase);
     }
 
     @Test
@@ -68,20 +68,20 @@ class PhaseStructuringModelTest {
         ProcessInstance phase = play.withGaps().start();
         workAllSteps(phase);
 
-        PhasePlay.work(phase, "JustifyGaps");
+        PhaseModelDriver.work(phase, "JustifyGaps");
 
-        PhasePlay.submits(phase);
+        PhaseModelDriver.submits(phase);
     }
 
     @Test
     void reopensChosenStepsInALaterRoundAndChecksAgain() {
         ProcessInstance phase = play.inRound(2, "secure-resources").start();
-        PhasePlay.work(phase, "AnswerRemarks");
+        PhaseModelDriver.work(phase, "AnswerRemarks");
 
-        PhasePlay.rework(phase, "secure-resources");
+        PhaseModelDriver.rework(phase, "secure-resources");
 
         assertThat(phase).hasPassed("ServiceTask_CheckReadiness").hasNotPassed("UserTask_AssessInstitutions");
-        PhasePlay.submits(phase);
+        PhaseModelDriver.submits(phase);
     }
 
     @Test
@@ -94,7 +94,7 @@ class PhaseStructuringModelTest {
     }
 
     private static void workAllSteps(ProcessInstance phase) {
-        PhasePlay.work(
+        PhaseModelDriver.work(
                 phase,
                 "AssessInstitutions",
                 "SecureResources",

@@ -13,7 +13,7 @@ import org.springframework.test.web.servlet.MockMvc;
 
 /** Checks that the fields of a form are rendered again as an HTML fragment, with the values typed so far. */
 @HitoTest
-class FieldsAgainTest {
+class FormFieldsRerenderTest {
 
     @Autowired
     MockMvc mvc;

@@ -36,7 +36,7 @@ import org.springframework.web.util.HtmlUtils;
  * but reveals nothing to users who may not see the record today.
  */
 @DemoTest
-class BeforeItBeganIT {
+class AsOfBeforeCreationIT {
 
     private static final Pattern FIRST =
             Pattern.compile("href=\"([^\"]*at=(\\d{4}-\\d{2}-\\d{2}))\"[^>]*>Ver el estado inicial");

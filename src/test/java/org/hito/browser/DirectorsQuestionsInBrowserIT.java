@@ -18,7 +18,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
  * start page or within three clicks of it.
  */
 @BrowserTest
-class MondayInBrowserIT {
+class DirectorsQuestionsInBrowserIT {
 
     @LocalServerPort
     int port;

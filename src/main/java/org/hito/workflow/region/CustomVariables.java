@@ -35,7 +35,7 @@ import org.hito.form.UnsupportedFormSchemaException;
  * The variables that a chamber's customisation adds to one BPMN process: the form answers that the process reads, and
  * the results of the chamber's decision tables and external tasks.
  */
-public final class OwnVariables {
+public final class CustomVariables {
 
     public enum Kind {
         BOOLEAN,
@@ -90,7 +90,7 @@ public final class OwnVariables {
     private final Map<String, MemberAnswers> byMemberCondition = new LinkedHashMap<>();
     private final Map<String, Set<Source>> sources = new LinkedHashMap<>();
 
-    private OwnVariables(BpmnModelInstance model, Set<String> hitoVariables) {
+    private CustomVariables(BpmnModelInstance model, Set<String> hitoVariables) {
         this.hitoVariables = new HashSet<>(hitoVariables);
         RequestModel.of(model).ifPresent(it -> this.hitoVariables.add(RequestModel.APPROVED));
         this.read = new HashSet<>(namesInConditions(model));
@@ -101,9 +101,9 @@ public final class OwnVariables {
      *
      * @param hitoVariables names that Hito uses, besides the variables and beans of the released models
      */
-    public static OwnVariables of(
+    public static CustomVariables of(
             String file, BpmnModelInstance model, Map<String, byte[]> allFiles, Set<String> hitoVariables) {
-        OwnVariables own = new OwnVariables(model, hitoVariables);
+        CustomVariables own = new CustomVariables(model, hitoVariables);
         model.getModelElementsByType(BusinessRuleTask.class).forEach(it -> own.addResult(it, allFiles));
         model.getModelElementsByType(ServiceTask.class).stream()
                 .filter(ExternalStep::isExternal)
@@ -150,7 +150,7 @@ public final class OwnVariables {
     /** The answers that the process reads, by form id. */
     public Map<String, List<Variable>> answers() {
         Map<String, List<Variable>> all = new HashMap<>(byForm);
-        byMemberCondition.values().forEach(it -> all.merge(it.form(), it.answers(), OwnVariables::union));
+        byMemberCondition.values().forEach(it -> all.merge(it.form(), it.answers(), CustomVariables::union));
         return all;
     }
 
@@ -406,7 +406,7 @@ public final class OwnVariables {
     }
 
     private void set(String element, Variable variable) {
-        byElement.merge(element, List.of(variable), OwnVariables::union);
+        byElement.merge(element, List.of(variable), CustomVariables::union);
     }
 
     private static List<Variable> union(List<Variable> first, List<Variable> second) {

@@ -21,7 +21,7 @@ import tools.jackson.databind.json.JsonMapper;
  * (whether a project goes on). After the restart, each acknowledged request must be applied once, the money must agree
  * with the decisions, and each project must have its next task.
  */
-class KilledAmongGates {
+class GateCrashScenario {
 
     private static final int PROJECTS = Depth.of(2, 3);
     private static final int ANSWERS_BEFORE_THE_KILL = Depth.of(12, 30);
@@ -34,7 +34,7 @@ class KilledAmongGates {
     private final Set<String> decided = ConcurrentHashMap.newKeySet();
     private final String initiative;
 
-    KilledAmongGates(ApiClient client) {
+    GateCrashScenario(ApiClient client) {
         player = new Player(client);
         initiative = player.register("Interrumpida");
         for (int n = 0; n < PROJECTS; n++) {

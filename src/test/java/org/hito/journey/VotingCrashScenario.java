@@ -16,7 +16,7 @@ import tools.jackson.databind.JsonNode;
  * A crash test scenario in which the application is killed while a council votes in a meeting. After the restart, each
  * acknowledged ballot must count exactly once, and the meeting must reach its end and get minutes with the next number.
  */
-class KilledAmongVotes {
+class VotingCrashScenario {
 
     private static final List<String> COUNCIL =
             List.of("chair", "council1", "council2", "council3", "council4", "council5", "council6");
@@ -32,7 +32,7 @@ class KilledAmongVotes {
     private final List<Integer> numbers;
     private final String session;
 
-    KilledAmongVotes(ApiClient client) {
+    VotingCrashScenario(ApiClient client) {
         this.client = client;
         body = promoterCouncil();
         numbers = minutes(body);

@@ -15,7 +15,7 @@ import tools.jackson.databind.JsonNode;
  * A crash test scenario in which the application is killed while users complete the tasks of initiatives and projects.
  * After the restart, each acknowledged task must be complete, with exactly one next task open.
  */
-class KilledAmongTasks {
+class TaskCrashScenario {
 
     private static final int INITIATIVES = Depth.of(2, 4);
 
@@ -23,7 +23,7 @@ class KilledAmongTasks {
     private final List<String> initiatives = new ArrayList<>();
     private final Set<String> answered = ConcurrentHashMap.newKeySet();
 
-    KilledAmongTasks(ApiClient client) {
+    TaskCrashScenario(ApiClient client) {
         this.client = client;
         for (int i = 0; i < INITIATIVES; i++) {
             String initiative = register(client);

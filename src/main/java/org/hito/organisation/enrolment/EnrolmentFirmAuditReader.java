@@ -16,7 +16,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
  * or deleted row. Two deletions are legitimate: a rejection by the eligibility rules is replaced by the next result,
  * and the enrolment of a firm entered by mistake is deleted with that firm.
  */
-final class EnrolmentFirmReading implements Reading {
+final class EnrolmentFirmAuditReader implements Reading {
 
     static final String FIRM = "organisation";
 
@@ -26,7 +26,7 @@ final class EnrolmentFirmReading implements Reading {
     private final MergedOrganisationIds mergedOrganisationIds;
     private final Map<String, Set<String>> leftOut = new HashMap<>();
 
-    EnrolmentFirmReading(JdbcClient jdbc) {
+    EnrolmentFirmAuditReader(JdbcClient jdbc) {
         this.jdbc = jdbc;
         this.mergedOrganisationIds = new MergedOrganisationIds(jdbc);
     }

@@ -40,7 +40,7 @@ import tools.jackson.databind.node.ObjectNode;
  * It handles uploads, works without JavaScript and keeps the input after a rejection.
  */
 @Component
-public class StartFormPage {
+public class CommandFormPage {
 
     private static final String PAGE = "workflow/start-form";
     private static final String WARNED = "_warned";
@@ -170,7 +170,7 @@ public class StartFormPage {
     private final TransactionTemplate transaction;
     private final HttpServletRequest servletRequest;
 
-    StartFormPage(
+    CommandFormPage(
             TaskBrowserForm browser,
             StartDrafts drafts,
             TransactionTemplate transaction,

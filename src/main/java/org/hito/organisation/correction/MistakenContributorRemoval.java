@@ -18,14 +18,15 @@ import org.springframework.transaction.annotation.Transactional;
  * that was entered by mistake.
  */
 @Component
-public class FormerContributors {
+public class MistakenContributorRemoval {
 
     private final JdbcClient jdbc;
     private final RecordTypes types;
     private final ParticipantRemoval participantRemoval;
     private final AuditLog auditLog;
 
-    FormerContributors(JdbcClient jdbc, RecordTypes types, ParticipantRemoval participantRemoval, AuditLog auditLog) {
+    MistakenContributorRemoval(
+            JdbcClient jdbc, RecordTypes types, ParticipantRemoval participantRemoval, AuditLog auditLog) {
         this.jdbc = jdbc;
         this.types = types;
         this.participantRemoval = participantRemoval;

@@ -22,7 +22,7 @@ import tools.jackson.databind.JsonNode;
  * between initiatives.
  */
 @DemoTest
-class DemoHealthTest {
+class DemoDataPlausibilityTest {
 
     @LocalServerPort
     int port;

@@ -4,9 +4,9 @@ import java.nio.file.Path;
 import java.sql.Connection;
 
 /** A child process for crash tests. It opens the embedded database, commits one row and waits to be killed. */
-final class Victim {
+final class KillableDatabaseProcess {
 
-    private Victim() {}
+    private KillableDatabaseProcess() {}
 
     public static void main(String[] args) throws Exception {
         EmbeddedDatabase database = EmbeddedDatabase.open(Path.of(args[0]));

@@ -20,7 +20,7 @@ import tools.jackson.databind.JsonNode;
  * A crash scenario with an import of organisations and service deliveries. The import must be all or nothing, and each
  * acknowledged delivery must be stored exactly once.
  */
-class KilledAmongImports {
+class ImportCrashScenario {
 
     private static final int LINES = Depth.of(300, 2_000);
 
@@ -33,7 +33,7 @@ class KilledAmongImports {
     private String mark = "";
     private String read = "";
 
-    KilledAmongImports(ApiClient client) {
+    ImportCrashScenario(ApiClient client) {
         this.client = client;
         service = service(client);
     }

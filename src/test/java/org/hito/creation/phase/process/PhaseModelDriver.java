@@ -22,7 +22,7 @@ import org.hito.workflow.engine.ModelEngine;
  * A test driver for the BPMN model of one creation phase. It stubs the delegates, so that a test can set the submission
  * number, the result of the checks and the steps that the director redoes.
  */
-final class PhasePlay {
+final class PhaseModelDriver {
 
     private final String process;
     private final List<String> notices = new ArrayList<>();
@@ -31,7 +31,7 @@ final class PhasePlay {
     private boolean advised;
     private List<String> reopened = List.of();
 
-    PhasePlay(String process) {
+    PhaseModelDriver(String process) {
         this.process = process;
         ModelEngine.delegate("enterPhaseDelegate", execution -> execution.setVariable("round", round));
         ModelEngine.delegate("checkMobilisationDelegate", execution -> execution.setVariable("checksMet", checksMet));
@@ -47,17 +47,17 @@ final class PhasePlay {
         ModelEngine.date("plannedDate", execution -> Date.from(Instant.parse("2030-06-30T05:00:00Z")));
     }
 
-    PhasePlay withGaps() {
+    PhaseModelDriver withGaps() {
         checksMet = false;
         return this;
     }
 
-    PhasePlay advised() {
+    PhaseModelDriver advised() {
         advised = true;
         return this;
     }
 
-    PhasePlay inRound(int number, String... reopenedSteps) {
+    PhaseModelDriver inRound(int number, String... reopenedSteps) {
         round = number;
         reopened = List.of(reopenedSteps);
         return this;

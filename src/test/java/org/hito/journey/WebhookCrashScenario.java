@@ -15,7 +15,7 @@ import tools.jackson.databind.JsonNode;
  * A crash test scenario in which a webhook's receiver is down until the application is killed. After the restart the
  * receiver must get every event, even if the application is killed again.
  */
-class KilledAmongWebhooks {
+class WebhookCrashScenario {
 
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 
@@ -29,7 +29,7 @@ class KilledAmongWebhooks {
     private String cursor = "latest";
     private int lostRequests;
 
-    KilledAmongWebhooks(ApiClient client, WebhookReceiver receiver) {
+    WebhookCrashScenario(ApiClient client, WebhookReceiver receiver) {
         this.client = client;
         this.receiver = receiver;
         receiver.goDown();

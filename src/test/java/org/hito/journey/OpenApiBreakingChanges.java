@@ -20,7 +20,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
  * <p>A more exact description is not a break: a real content type for a wildcard, named fields for a map, single parameters for an object
  * parameter, and nullable fields if the earlier document marked none.
  */
-final class InterfaceBreaks {
+final class OpenApiBreakingChanges {
 
     private final JsonNode released;
     private final JsonNode current;
@@ -28,14 +28,14 @@ final class InterfaceBreaks {
     private final Set<String> found = new TreeSet<>();
     private final Set<List<Object>> compared = new HashSet<>();
 
-    private InterfaceBreaks(JsonNode released, JsonNode current) {
+    private OpenApiBreakingChanges(JsonNode released, JsonNode current) {
         this.released = released;
         this.current = current;
         releaseDeclaresNulls = released.path("components").toString().contains("\"null\"");
     }
 
     static Set<String> between(JsonNode released, JsonNode current) {
-        InterfaceBreaks breaks = new InterfaceBreaks(released, current);
+        OpenApiBreakingChanges breaks = new OpenApiBreakingChanges(released, current);
         released.path("paths").properties().forEach(path -> path.getValue()
                 .properties()
                 .forEach(method -> breaks.operation(path.getKey(), method.getKey(), method.getValue())));

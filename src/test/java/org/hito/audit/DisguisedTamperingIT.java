@@ -22,7 +22,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** Checks that the database's owner cannot hide a change by disguising it as something that the comparisons ignore. */
 @DemoTest
-class HiddenByListsIT {
+class DisguisedTamperingIT {
 
     @Autowired
     RecordCheck records;

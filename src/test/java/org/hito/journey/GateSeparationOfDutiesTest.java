@@ -29,7 +29,7 @@ import tools.jackson.databind.JsonNode;
  * Tests the separation of duties in projects. If it is switched on, a person who proposed or formulated a project does
  * not take its gate decisions (whether it goes on to the next stage).
  */
-class GatesByTwoTest extends ProjectJourney {
+class GateSeparationOfDutiesTest extends ProjectJourney {
 
     private static final String SETTINGS = "gates by two";
 

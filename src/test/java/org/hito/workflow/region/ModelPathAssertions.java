@@ -24,7 +24,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
  * Asserts that an initiative's tasks followed the paths drawn in its BPMN models, and that no step was left out. It
  * shares no code with the process migration, so that it can check it independently.
  */
-final class Drawings {
+final class ModelPathAssertions {
 
     record OpenTask(String id, String instance, String definition, String element, String form, boolean catchUp) {}
 
@@ -34,7 +34,7 @@ final class Drawings {
     private final RepositoryService repository;
     private final UUID initiative;
 
-    Drawings(JdbcClient jdbc, RepositoryService repository, UUID initiative) {
+    ModelPathAssertions(JdbcClient jdbc, RepositoryService repository, UUID initiative) {
         this.jdbc = jdbc;
         this.repository = repository;
         this.initiative = initiative;

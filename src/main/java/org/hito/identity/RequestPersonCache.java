@@ -17,14 +17,14 @@ import org.springframework.web.context.request.ServletRequestAttributes;
  * shows, so that the page can warn if one was tampered with. Does nothing outside a request.
  */
 @Component
-class PersonOfRequest {
+class RequestPersonCache {
 
-    private static final String PREFIX = PersonOfRequest.class.getName() + ".";
+    private static final String PREFIX = RequestPersonCache.class.getName() + ".";
     private static final String NAMED = PREFIX + "named";
 
     private final AsOfPaths asOf;
 
-    PersonOfRequest(AsOfPaths asOf) {
+    RequestPersonCache(AsOfPaths asOf) {
         this.asOf = asOf;
     }
 
