@@ -25,8 +25,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.util.StringUtils;
 
 /**
- * Reads the receipts and expenses of initiatives. {@link #readable}, {@link #page} and {@link #totals} check that the
- * current user may read them; callers of the other finders check this themselves.
+ * Reads the receipts and expenses of initiatives. {@link #readable}, {@link #page}, {@link #totals} and {@link #source}
+ * check that the current user may read them; callers of the other finders check this themselves.
  */
 @Component
 public class LedgerEntries {

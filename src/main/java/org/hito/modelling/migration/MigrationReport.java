@@ -9,7 +9,8 @@ import org.hito.workflow.migration.MigrationChange;
  * The result of migrating an initiative's processes to the active model release, or of a rehearsal (dry run).
  *
  * @param changes empty if the initiative is up to date. If the migration is not possible, the one entry says why
- * @param fingerprint send it with the migration, in the same language, to reject any other result than this one
+ * @param fingerprint a hash of this report's translated texts. A migration that is sent with a rehearsal's fingerprint, in the
+ *     same language, is rejected if its result would differ
  */
 public record MigrationReport(boolean possible, List<MigrationChange> changes, String fingerprint) {
 

@@ -1,4 +1,4 @@
-/** Reads the ledger and computes the statement of one funder. */
+/** Assembles one funder's statement from the finance module's amounts and the initiative's results. */
 @NullMarked
 package org.hito.statement.funder;
 

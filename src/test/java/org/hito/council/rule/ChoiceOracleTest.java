@@ -13,7 +13,8 @@ import org.hito.council.rule.ChoicePolicy.Result;
 import org.junit.jupiter.api.Test;
 
 /**
- * Compares the election policy with an oracle that tries every set of options. An option is chosen if it has a vote, has the
+ * Compares the election policy with a simple oracle, for every combination of ballots in small councils.
+ * An option is chosen if it has a vote, has the
  * majority where one is required, and fewer others beat or equal it than there are places. The chair's marks fill places
  * left open by a tie, if they fit.
  */
