@@ -42,7 +42,7 @@ class DemonstrationTest {
     }
 
     @Test
-    void a_council_of_seven_met_on_three_milestones_and_its_minutes_say_how() throws Exception {
+    void signedCouncilMinutesReportTheOutcomesOfThreeMilestones() throws Exception {
         JsonNode minutes =
                 client.get("auditor", "/api/minutes?status=SIGNED").body().path("items");
         JsonNode first = StreamSupport.stream(minutes.spliterator(), false)
@@ -77,7 +77,7 @@ class DemonstrationTest {
     }
 
     @Test
-    void the_advisers_have_met_once_and_will_meet_again() throws Exception {
+    void advisoryCouncilHasOneClosedAndOneConvenedSession() throws Exception {
         JsonNode sessions = client.get("advisor3", "/api/sessions").body().path("items");
         assertThat(sessions).extracting(it -> it.path("status").asString()).containsExactly("CONVENED", "CLOSED");
         String minutes = client.get("advisor3", "/api/minutes?status=SIGNED")
@@ -96,7 +96,7 @@ class DemonstrationTest {
     }
 
     @Test
-    void twelve_projects_stand_at_every_gate_and_have_met_every_outcome() {
+    void projectsCoverEveryGateAndEveryOutcome() {
         JsonNode projects =
                 client.get("auditor", "/api/projects?limit=100").body().path("items");
 
@@ -123,7 +123,7 @@ class DemonstrationTest {
     }
 
     @Test
-    void a_member_of_a_group_finds_its_projects_on_the_start_page_and_their_evidence() {
+    void groupMemberSeesItsProjectsOnTheHomePageAndAClosedProjectHasEvidence() {
         JsonNode portal = client.get("advisor8", "/api/projects?limit=100")
                 .body()
                 .path("items")
@@ -156,7 +156,7 @@ class DemonstrationTest {
     }
 
     @Test
-    void a_closed_project_leaves_a_report_of_results_lessons_and_decisions() throws Exception {
+    void closedProjectHasAReportOfResultsLessonsAndDecisions() throws Exception {
         JsonNode closed = client.get("auditor", "/api/projects?status=CLOSED")
                 .body()
                 .path("items")
@@ -185,7 +185,7 @@ class DemonstrationTest {
     }
 
     @Test
-    void indicators_of_the_oldest_initiative_are_on_course_and_one_has_another_baseline() {
+    void oldestInitiativeHasIndicatorsOnCourseAndOneWithASecondBaseline() {
         String initiative = client.get("auditor", "/api/initiatives?limit=200")
                 .body()
                 .path("items")
@@ -212,7 +212,7 @@ class DemonstrationTest {
     }
 
     @Test
-    void six_initiatives_stand_at_six_points() {
+    void initiativesHaveDifferentMilestoneStatuses() {
         Map<String, JsonNode> all = StreamSupport.stream(
                         client.get("auditor", "/api/initiatives?limit=200")
                                 .body()

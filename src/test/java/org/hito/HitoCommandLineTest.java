@@ -81,7 +81,7 @@ class HitoCommandLineTest {
                 "restore a --replcae, Did you mean '--replace'?",
                 "join data, Unexpected argument: 'data'"
             })
-    void aMistakeIsNamedAndNothingStarts(String line, String expected) {
+    void invalidArgumentsPrintAnErrorAndExitWithCodeTwo(String line, String expected) {
         assertThat(run(line.split(" ", -1))).hasValue(2);
         assertThat(err.toString()).contains(expected);
         assertThat(out.toString()).isEmpty();

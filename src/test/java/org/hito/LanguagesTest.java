@@ -64,7 +64,7 @@ class LanguagesTest {
 
     /** If two files define a key, only one is read, and its text appears in place of the other's. */
     @Test
-    void aKeyStandsInOneFile() throws IOException {
+    void noMessageKeyIsDefinedInTwoFiles() throws IOException {
         Set<String> known = new TreeSet<>();
         List<String> twice = spanishTexts()
                 .flatMap(it -> keys(it).stream())

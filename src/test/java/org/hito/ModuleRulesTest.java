@@ -144,7 +144,7 @@ class ModuleRulesTest {
     }
 
     @Test
-    void nobodyAsksTheSystemForTheTime() {
+    void onlyThePlatformReadsTheSystemClock() {
         noClasses()
                 .that()
                 .resideOutsideOfPackages("org.hito.platform..")

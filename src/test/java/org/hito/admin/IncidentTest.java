@@ -43,7 +43,7 @@ class IncidentTest {
     As as;
 
     @Test
-    void itIsToldShownAndTriedAgain() {
+    void failedJobIsShownAsAnIncidentAndCanBeRetried() {
         Before council = scene.council(3);
         String round = "/rounds/" + scene.last(council).id();
         String job = executor.timer(council.item().toString(), "BoundaryEvent_RoundDeadline")

@@ -60,7 +60,7 @@ class SolvedAlarmsIT {
     As as;
 
     @Test
-    void the_last_few_stay_until_their_reader_puts_them_away() {
+    void latestThreeSolvedAlarmsAreShownUntilEachUserDismissesThem() {
         Instant now = clock.instant();
         List<AuditLogAlarm> found = new ArrayList<>(IntStream.range(0, 5)
                 .mapToObj(it -> alarm(it, now.minus(Duration.ofDays(9L - it))))
@@ -88,7 +88,7 @@ class SolvedAlarmsIT {
 
     /** Dismissals were stored in a table before the audit log recorded them. Those rows still count. */
     @Test
-    void what_was_put_away_before_stays_away() {
+    void alarmsDismissedInAnEarlierVersionRemainDismissed() {
         Instant now = clock.instant();
         Checkpoints checkpoints = mock(Checkpoints.class);
         when(checkpoints.alarms())
@@ -107,7 +107,7 @@ class SolvedAlarmsIT {
     }
 
     @Test
-    void auditors_and_administrators_read_all() {
+    void onlyAuditorsAndAdministratorsCanListAlarms() {
         for (String reader : List.of("auditor", "admin")) {
             Answer.of(mvc, 200, get("/audit/alarms").with(as.visitor(reader)));
             Answer.of(mvc, 200, get("/api/audit/alarms").with(as.person(reader)));

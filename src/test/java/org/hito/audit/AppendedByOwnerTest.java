@@ -49,7 +49,7 @@ class AppendedByOwnerTest {
     }
 
     @Test
-    void whatNobodyElseWroteIsQuiet() {
+    void untamperedLogRaisesNoAlarm() {
         auditLog.record(stream, "three");
         auditLog.record(List.of(stream, second));
         quiet();
@@ -60,14 +60,14 @@ class AppendedByOwnerTest {
     }
 
     @Test
-    void anEntryAddedAtTheEndIsNamedByTheNextCheckpoint() {
+    void forgedLastEntryIsDetectedByTheNextCheckpoint() {
         auditLog.append(stream, "forged");
         auditLog.checkpoint();
         named(3);
     }
 
     @Test
-    void itIsNamedByACheckOfEverythingAndStaysNamedTenCheckpointsLater() {
+    void forgedEntryIsDetectedByAFullCheckAndStillReportedTenCheckpointsLater() {
         auditLog.record(stream, "three");
         auditLog.append(stream, "forged", "forged");
         assertThat(auditLog.verdicts())
@@ -78,7 +78,7 @@ class AppendedByOwnerTest {
     }
 
     @Test
-    void itIsNamedAlsoWhereHitoWentOnFromIt() {
+    void forgedEntryIsDetectedWhenGenuineEntriesFollowIt() {
         auditLog.append(stream, "forged");
         auditLog.record(stream, "four", "five");
         auditLog.checkpoint();
@@ -88,7 +88,7 @@ class AppendedByOwnerTest {
     }
 
     @Test
-    void aHistoryThatWasMadeUpIsNamed() {
+    void forgedStreamIsDetected() {
         AuditStream made = AuditStream.initiative(UUID.randomUUID());
         auditLog.append(made, "forged");
         auditLog.checkpoint();
@@ -98,7 +98,7 @@ class AppendedByOwnerTest {
     }
 
     @Test
-    void aHistoryIsRightAgainOnlyWithoutTheEntry() {
+    void streamVerifiesAgainOnlyAfterTheForgedEntryIsRemoved() {
         List<Map<String, Object>> before = auditLog.rows(stream);
         auditLog.append(stream, "forged");
         auditLog.checkpoint();
@@ -112,7 +112,7 @@ class AppendedByOwnerTest {
     }
 
     @Test
-    void aSignatureThatWasTakenAwayOrChangedIsMissed() {
+    void deletedOrChangedSignatureIsDetected() {
         auditLog.record(stream, "three");
         auditLog.asOwner("DELETE FROM audit_commit WHERE stream = ? AND last = 3", stream.name());
         auditLog.record(second, "two");
@@ -128,7 +128,7 @@ class AppendedByOwnerTest {
 
     /** This lets many commits be verified with few signature checks. */
     @Test
-    void theLastSignatureStandsForAllThatACopyWroteWithoutABreak() {
+    void lastSignatureCoversAllConsecutiveEntriesOfAnInstance() {
         auditLog.record(stream, "three", "four", "five");
         auditLog.asOwner("DELETE FROM audit_commit WHERE stream = ? AND last < 5", stream.name());
         quiet();
@@ -140,14 +140,14 @@ class AppendedByOwnerTest {
     }
 
     @Test
-    void whatACheckpointHasSeenNeedsNoSignature() {
+    void entriesCoveredByACheckpointNeedNoSignature() {
         auditLog.asOwner("DELETE FROM audit_commit");
         auditLog.record(stream, "three");
         quiet();
     }
 
     @Test
-    void aCopyThatSomebodyMadeUpIsToldWithItsFirstEntry() {
+    void forgedInstanceIsListedAsASignerWithItsFirstEntry() {
         auditLog.record(stream, "three");
         auditLog.checkpoint();
         assertThat(auditLog.signers()).hasSize(1);
@@ -163,7 +163,7 @@ class AppendedByOwnerTest {
     }
 
     @Test
-    void whatAnEarlierVersionWroteIsTakenOverOnce() throws IOException {
+    void unsignedEntriesOfAnEarlierVersionAreAcceptedOnlyOnce() throws IOException {
         Path last = CheckpointFiles.newestFirst(data.resolve("checkpoints")).get(0);
         asSignedBefore(last);
         auditLog.append(stream, "three", "four");
@@ -196,7 +196,7 @@ class AppendedByOwnerTest {
     }
 
     @Test
-    void aFolderThatWasLostIsOneAlarmAndNoMore() throws IOException {
+    void lostCheckpointFolderRaisesExactlyOneAlarm() throws IOException {
         auditLog.record(stream, "three");
         FileSystemUtils.deleteRecursively(data.resolve("checkpoints"));
         auditLog.record(stream, "four");
@@ -214,7 +214,7 @@ class AppendedByOwnerTest {
 
     /** One inserted row can fake a lost checkpoint. That must not suppress the other alarms. */
     @Test
-    void aCheckpointThatOnlyTheDatabaseKnowsHidesNothing() {
+    void checkpointForgedInTheDatabaseDoesNotHideAForgedEntry() {
         auditLog.append(stream, "forged");
         auditLog.asOwner(
                 "INSERT INTO audit_checkpoint SELECT public_key, number + 50, hash, at FROM audit_checkpoint ORDER BY number DESC LIMIT 1");

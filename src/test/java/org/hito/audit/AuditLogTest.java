@@ -79,7 +79,7 @@ class AuditLogTest {
     }
 
     @Test
-    void aHeadThatWasMovedIsNoticed() {
+    void movedStreamHeadFailsVerification() {
         record("one", "two");
         jdbc.update("UPDATE audit_stream SET seq = 1 WHERE name = ?", stream.name());
 
@@ -87,7 +87,7 @@ class AuditLogTest {
     }
 
     @Test
-    void pagesContinueBehindTheirKey() {
+    void nextPageStartsAfterTheCursor() {
         record("one", "two", "three");
 
         var first = history.page(HistoryQuery.all(stream), null, 2);

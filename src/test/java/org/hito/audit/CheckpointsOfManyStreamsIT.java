@@ -46,7 +46,7 @@ class CheckpointsOfManyStreamsIT extends CheckpointsTest {
     }
 
     @Test
-    void a_checkpoint_after_one_entry_is_as_small_with_thousands_of_streams_as_with_two() throws IOException {
+    void incrementalCheckpointSizeDoesNotDependOnTheNumberOfStreams() throws IOException {
         trail.record(stream, "four");
         long few = Files.size(file(trail.checkpoint().number()));
         trail.record(streams(2_000));
@@ -66,7 +66,7 @@ class CheckpointsOfManyStreamsIT extends CheckpointsTest {
     }
 
     @Test
-    void all_that_is_written_grows_with_what_happens() throws IOException {
+    void totalCheckpointSizeGrowsLinearlyWithNewEntries() throws IOException {
         long streams = trail.heads().size();
         long before = listed();
         int entries = 300;
@@ -89,7 +89,7 @@ class CheckpointsOfManyStreamsIT extends CheckpointsTest {
     }
 
     @Test
-    void a_stream_that_has_long_been_still_is_missed_too() {
+    void rewriteOfALongIdleStreamIsDetected() {
         later(10);
         trail.rewrite(still.get(3), 0, "other");
         later(10);
@@ -101,7 +101,7 @@ class CheckpointsOfManyStreamsIT extends CheckpointsTest {
     }
 
     @Test
-    void a_stream_is_signed_again_once_it_is_right_again() {
+    void repairedStreamIsCheckpointedAgain() {
         List<Map<String, Object>> before = trail.rows(stream);
         trail.rewrite(stream, 0, "uno", "dos", "tres");
         later(3);
@@ -115,7 +115,7 @@ class CheckpointsOfManyStreamsIT extends CheckpointsTest {
     }
 
     @Test
-    void a_file_lost_in_the_middle_is_missed_at_once_and_all_streams_are_listed_again() throws IOException {
+    void lostIntermediateFileRaisesAnAlarmAndForcesAFullCheckpoint() throws IOException {
         long lost = trail.checkpoint().number() + 2;
         later(5);
         Files.delete(file(lost));
@@ -128,7 +128,7 @@ class CheckpointsOfManyStreamsIT extends CheckpointsTest {
     }
 
     @Test
-    void what_a_lost_file_had_listed_is_still_held_against_the_others() throws IOException {
+    void rewriteIsStillDetectedAfterAnEarlierCheckpointFileIsLost() throws IOException {
         long whole = trail.checkpoint().number();
         trail.record(stream, "four");
         trail.checkpoint();
@@ -144,7 +144,7 @@ class CheckpointsOfManyStreamsIT extends CheckpointsTest {
     }
 
     @Test
-    void files_before_the_last_that_lists_all_are_checked_as_well() throws IOException {
+    void filesOlderThanTheLastFullCheckpointAreAlsoVerified() throws IOException {
         long first = trail.checkpoint().number();
         later(MANY);
         assertThat(statement(file(trail.checkpoint().number())).path("whole").asLong())
@@ -173,7 +173,7 @@ class CheckpointsOfManyStreamsIT extends CheckpointsTest {
     }
 
     @Test
-    void a_file_changed_in_the_middle_is_named_by_a_check_of_everything_and_by_a_start() throws IOException {
+    void changedIntermediateFileIsDetectedByAFullCheckAndAtStartup() throws IOException {
         long number = trail.checkpoint().number() + 2;
         Path changed = file(number);
         later(5);
@@ -203,7 +203,7 @@ class CheckpointsOfManyStreamsIT extends CheckpointsTest {
 
     /** Compares the result with a search that reads every file. */
     @Test
-    void each_entry_has_the_first_checkpoint_that_saw_it_and_keeps_it() throws IOException {
+    void entryAlwaysMapsToTheFirstCheckpointThatCoversIt() throws IOException {
         Random random = new Random(17);
         for (int i = 0; i < 150; i++) {
             trail.record(still.get(random.nextInt(i % 40 == 0 ? MANY : 6)), "more");

@@ -50,7 +50,7 @@ class CheckpointsTest {
     }
 
     @Test
-    void a_checkpoint_is_made_when_something_was_added_and_names_the_one_before() throws IOException {
+    void checkpointIsCreatedOnlyAfterNewEntriesAndCitesThePreviousHash() throws IOException {
         var first = trail.checkpoint();
         assertThat(trail.checkpoint()).isEqualTo(first);
         trail.record(stream, "four");
@@ -61,7 +61,7 @@ class CheckpointsTest {
     }
 
     @Test
-    void a_history_that_was_rewritten_stays_an_alarm_ten_checkpoints_later() {
+    void rewrittenStreamIsStillReportedTenCheckpointsLater() {
         trail.checkpoint();
         trail.rewrite(stream, 0, "uno", "dos", "tres");
         for (int i = 0; i < 10; i++) {
@@ -74,7 +74,7 @@ class CheckpointsTest {
     }
 
     @Test
-    void what_was_added_since_the_last_checkpoint_cannot_be_rewritten_either() {
+    void rewriteOfEntriesNewerThanTheLastCheckpointIsDetected() {
         trail.checkpoint();
         trail.record(stream, "four", "five");
         trail.rewrite(stream, 3, "quatro", "cinco");
@@ -84,7 +84,7 @@ class CheckpointsTest {
     }
 
     @Test
-    void a_history_written_anew_from_its_middle_is_proved_up_to_what_was_noted_before() {
+    void partlyRewrittenStreamIsProvedUpToTheLastMatchingCheckpoint() {
         trail.checkpoint();
         trail.record(stream, "four", "five");
         trail.checkpoint();
@@ -99,7 +99,7 @@ class CheckpointsTest {
     }
 
     @Test
-    void entries_that_were_cut_off_are_missed_after_a_restart() {
+    void truncatedEntriesAreDetectedAfterARestart() {
         trail.rewrite(stream, 1);
         trail.start();
         named(2, Flaw.END_CUT);
@@ -111,7 +111,7 @@ class CheckpointsTest {
     }
 
     @Test
-    void an_entry_that_was_cut_off_and_written_anew_is_named_and_not_the_one_before() {
+    void replacedLastEntryIsReportedButNotItsPredecessor() {
         trail.checkpoint();
         trail.record(stream, "four");
         trail.rewrite(stream, 3);
@@ -126,7 +126,7 @@ class CheckpointsTest {
 
     /** An attacker with access to the database may also be able to write to the folder. */
     @Test
-    void entries_that_were_cut_off_with_their_lines_are_missed_as_long_as_the_application_runs() throws IOException {
+    void runningInstanceDetectsTruncationEvenIfTheHeadLogsAreEmptied() throws IOException {
         trail.checkpoint();
         trail.record(stream, "four", "five");
         trail.rewrite(stream, 3);
@@ -141,7 +141,7 @@ class CheckpointsTest {
     }
 
     @Test
-    void a_run_that_came_to_no_end_is_known_afterwards() {
+    void uncleanShutdownIsDetectedAtTheNextStart() {
         assertThat(trail.run()).isEmpty();
         trail.end();
         assertThat(trail.run()).isEmpty();
@@ -155,7 +155,7 @@ class CheckpointsTest {
     }
 
     @Test
-    void a_stream_that_is_gone_is_missed() {
+    void deletedStreamIsDetected() {
         trail.checkpoint();
         trail.rewrite(stream, 0);
         trail.asOwner("DELETE FROM audit_stream WHERE name = ?", stream.name());
@@ -164,7 +164,7 @@ class CheckpointsTest {
     }
 
     @Test
-    void values_changed_long_ago_are_an_alarm_once_a_check_has_found_them() {
+    void changedValuesOfOldEntriesRaiseAnAlarmAfterAFullCheck() {
         trail.checkpoint();
         trail.asOwner("UPDATE audit_value SET data = '{\"x\":1}' WHERE stream = ? AND seq = 2", stream.name());
         trail.verdicts();
@@ -173,7 +173,7 @@ class CheckpointsTest {
     }
 
     @Test
-    void a_value_that_was_put_back_is_told_as_right_again_and_changed_once_more_it_is_another_alarm() {
+    void restoredValueResolvesItsAlarmAndASecondChangeRaisesANewOne() {
         trail.checkpoint();
         String was = trail.values(stream, 2);
         change("{\"x\":1}");
@@ -193,7 +193,7 @@ class CheckpointsTest {
     }
 
     @Test
-    void a_history_that_was_rewritten_is_right_again_only_with_the_entries_that_had_been_noted() {
+    void rewrittenStreamVerifiesAgainOnlyWithItsOriginalEntries() {
         trail.checkpoint();
         trail.record(stream, "four");
         List<Map<String, Object>> before = trail.rows(stream);
@@ -214,7 +214,7 @@ class CheckpointsTest {
     }
 
     @Test
-    void a_lost_folder_is_an_alarm_and_stays_one() throws IOException {
+    void lostCheckpointFolderRaisesAnAlarmThatSurvivesRestarts() throws IOException {
         trail.checkpoint();
         FileSystemUtils.deleteRecursively(data.resolve("checkpoints"));
         trail.start();
@@ -226,7 +226,7 @@ class CheckpointsTest {
     }
 
     @Test
-    void lost_files_a_new_key_and_a_changed_file_are_alarms() throws IOException {
+    void lostFileNewKeyAndChangedFileEachRaiseAnAlarm() throws IOException {
         trail.record(stream, "four");
         long last = trail.checkpoint().number();
         Files.delete(file(last));
@@ -243,7 +243,7 @@ class CheckpointsTest {
     }
 
     @Test
-    void checkpoints_signed_without_looking_back_are_all_compared_first() throws IOException {
+    void allLegacyCheckpointsAreComparedWithTheLogAtStartup() throws IOException {
         FileSystemUtils.deleteRecursively(data.resolve("checkpoints"));
         trail.asOwner("ALTER TABLE audit_checkpoint DISABLE TRIGGER USER");
         trail.asOwner("DELETE FROM audit_checkpoint");
@@ -262,7 +262,7 @@ class CheckpointsTest {
     }
 
     @Test
-    void nothing_is_wrong_after_many_commits_at_once_kills_and_lines_that_were_never_written() throws IOException {
+    void concurrentCommitsCrashesAndTornLinesRaiseNoAlarm() throws IOException {
         for (int round = 0; round < 3; round++) {
             IntStream.range(0, 60).parallel().forEach(i -> {
                 trail.record(i % 3 == 0 ? stream : other, "at-once");
@@ -281,7 +281,7 @@ class CheckpointsTest {
     }
 
     @Test
-    void the_key_is_for_its_owner_only() throws IOException {
+    void signingKeyFileIsAccessibleToItsOwnerOnly() throws IOException {
         assertThat(PosixFilePermissions.toString(
                         Files.getPosixFilePermissions(data.resolve("checkpoints/signing.key"))))
                 .isEqualTo("rw-------");

@@ -78,7 +78,7 @@ class DisguisedTamperingIT {
                   WHERE id = (SELECT id FROM inbox_entry WHERE process LIKE 'phase-%' AND grounds IS NULL LIMIT 1)
                 """
             })
-    void what_a_list_was_to_hide_is_named(String changes) throws SQLException {
+    void changeDisguisedAsAnIgnoredCaseIsDetected(String changes) throws SQLException {
         String[] lines = changes.strip().replaceAll("\n +", " ").split("\n");
         Collection<Difference> before = records.differences(it -> it.name().equals(lines[0]));
 

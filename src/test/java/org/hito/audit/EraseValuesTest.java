@@ -54,7 +54,7 @@ class EraseValuesTest {
     }
 
     @Test
-    void what_is_erased_is_gone_and_all_else_still_proves() {
+    void erasedValuesAreReplacedAndTheLogStillVerifies() {
         auditLog.checkpoint();
         assertThat(auditLog.erase(ANA))
                 .extracting(EraseValues.Occurrence::seq, EraseValues.Occurrence::fields)
@@ -76,7 +76,7 @@ class EraseValuesTest {
     }
 
     @Test
-    void events_that_stay_keep_their_words() {
+    void retainedEventsKeepTheirText() {
         assertThat(auditLog.erase(ANA, "test.today"))
                 .extracting(EraseValues.Occurrence::seq)
                 .containsExactly(1L);
@@ -84,7 +84,7 @@ class EraseValuesTest {
     }
 
     @Test
-    void a_value_that_is_missing_or_changed_without_an_entry_is_named() {
+    void valueChangedAfterAnErasureIsDetected() {
         auditLog.erase(ANA);
         auditLog.asOwner(
                 "UPDATE audit_value SET data = replace(data, '([borrado])', '') WHERE stream = ? AND seq <= 2",
@@ -93,7 +93,7 @@ class EraseValuesTest {
     }
 
     @Test
-    void a_row_that_is_gone_and_a_vote_that_was_changed_are_named() {
+    void deletedValueRowAndChangedVoteAreDetected() {
         auditLog.asOwner(
                 "UPDATE audit_value SET data = replace(data, 'APPROVE', 'REJECT') WHERE stream = ? AND seq = 2",
                 stream.name());
@@ -102,7 +102,7 @@ class EraseValuesTest {
     }
 
     @Test
-    void nothing_is_erased_before_an_entry_says_so() {
+    void databaseRejectsAnErasureWithoutAnAuditEntry() {
         assertThatThrownBy(() -> auditLog.asApplication("UPDATE audit_value SET data = '{}'"))
                 .isInstanceOf(DataAccessException.class);
         assertThatThrownBy(() -> auditLog.asApplication("SELECT audit_erase(ARRAY['" + stream.name()

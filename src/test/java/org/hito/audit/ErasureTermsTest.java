@@ -47,12 +47,12 @@ class ErasureTermsTest {
                 "/search?words=ines.p%40example.org&kind=a",
                 "/search?words=ines%2Ep@example%2eorg&kind=a"
             })
-    void every_spelling_goes(String text) {
+    void everySpellingAndEncodingIsErased(String text) {
         assertThat(words.without(text)).isEqualTo("/search?words=[x]&kind=a");
     }
 
     @Test
-    void signs_part_words_also_where_they_are_encoded() {
+    void urlEncodedPunctuationSeparatesWords() {
         assertThat(words.without("a%20In%C3%A9s%20Pe%C3%B1uela%20b")).isEqualTo("a%20[x]%20b");
         assertThat(words.without("%C2%BFIn%C3%A9s+Pe%C3%B1uela%3F")).isEqualTo("%C2%BF[x]%3F");
     }
@@ -60,7 +60,7 @@ class ErasureTermsTest {
     /** JSON escapes consist of letters and digits, but still separate words. */
     @ParameterizedTest
     @ValueSource(strings = {"\\n", "\\r\\n", "\\t", "\\\"", "\\\\n", "\\u000a", "\\u00BF", "\\u2013", "\\u00a0", "\n"})
-    void an_escaped_sign_parts_words(String sign) throws SQLException {
+    void jsonEscapedCharacterSeparatesWords(String sign) throws SQLException {
         for (String name : List.of("Inés Peñuela", "In\\u00e9s Pe\\u00f1uela", "Inés\\nPeñuela", "Inés\n Peñuela")) {
             String text = "{\"a\":\"Vino" + sign + name + sign + "y habló\"}";
             String rest = "{\"a\":\"Vino" + sign + "[x]" + sign + "y habló\"}";
@@ -86,7 +86,7 @@ class ErasureTermsTest {
                 "Paola+Cardona%C2%A0R%C3%ADos",
                 "Paola Cardona\\u00a0R\\u00edos"
             })
-    void the_whole_name_goes_whatever_parts_its_words(String written) throws SQLException {
+    void fullNameIsErasedWhateverSeparatesItsWords(String written) throws SQLException {
         for (String name : List.of("Paola Cardona Ríos", "Paola Cardona-Ríos")) {
             looked = new ErasureTerms(List.of("Paola Cardona", "Cardona Ríos", "Paola Ríos", name), "[x]");
             assertThat(looked.without("Habló " + written + " ayer")).isEqualTo("Habló [x] ayer");
@@ -96,7 +96,7 @@ class ErasureTermsTest {
 
     /** A pattern that another one covers would only repeat the search. */
     @Test
-    void the_first_look_asks_for_the_shortest_forms_alone() {
+    void likePatternsCoverOnlyTheShortestNameForms() {
         assertThat(new ErasureTerms(List.of("Inés Ruiz Gil", "Inés Ruiz", "Ruiz Gil", "Inés Gil", "inés ruiz"), "")
                         .likePatterns())
                 .containsExactlyInAnyOrder("%in%s%ruiz%", "%ruiz%gil%", "%in%s%gil%");
@@ -125,7 +125,7 @@ class ErasureTermsTest {
                 "Inés, Peñuela",
                 "Inés y Peñuela"
             })
-    void other_words_stay(String text) throws SQLException {
+    void similarButDifferentTextIsNotErased(String text) throws SQLException {
         assertThat(words.without(text)).isEqualTo(text);
         assertThat(inDatabase(text)).isEqualTo(text);
     }

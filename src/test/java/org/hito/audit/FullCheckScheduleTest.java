@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FullCheckScheduleTest {
 
     @Test
-    void they_begin_one_after_the_other() {
+    void fullChecksStartAtStaggeredTimes() {
         FullCheckSchedule looks = new FullCheckSchedule(Duration.ofHours(12));
 
         assertThat(looks.first(0)).hasHours(12);
@@ -20,7 +20,7 @@ class FullCheckScheduleTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"PT-1S", "PT12H1S"})
-    void nobody_puts_them_off_for_good(Duration after) {
+    void delayOutsideZeroToTwelveHoursIsRejected(Duration after) {
         assertThatThrownBy(() -> new FullCheckSchedule(after))
                 .hasMessageContaining("hito.checks.after is a time from 0m to 12h");
     }

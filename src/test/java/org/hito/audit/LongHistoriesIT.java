@@ -66,7 +66,7 @@ class LongHistoriesIT {
     }
 
     @Test
-    void pages_of_every_kind_tell_the_same() {
+    void partialAndFullReadsFindTheSameDifferencesForEveryRecordKind() {
         RecordCheck whole = new RecordCheck(records, alarms, jdbc, json, transactions, Integer.MAX_VALUE);
         List<String> pages = records.create(it -> true).stream()
                 .flatMap(kind -> kind.rows().all().stream()
@@ -95,7 +95,7 @@ class LongHistoriesIT {
     }
 
     @Test
-    void entries_that_the_search_has_not_taken_up_are_read() throws SQLException {
+    void entriesNotYetInTheSearchIndexAreStillRead() throws SQLException {
         asOwner(
                 """
                 WITH gone AS (DELETE FROM audit_word WHERE stream = 'system' AND seq >= (SELECT max(seq) FROM audit_word

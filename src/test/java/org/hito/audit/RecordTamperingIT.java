@@ -218,7 +218,7 @@ class RecordTamperingIT {
     }
 
     @Test
-    void forgedActionsAreNamed() throws SQLException {
+    void forgedPlanActionsAreDetected() throws SQLException {
         List<String> missed = owning(
                 owner -> Forgeries.missed(
                         records,
@@ -238,14 +238,14 @@ class RecordTamperingIT {
     }
 
     @Test
-    void each_small_change_of_a_record_is_named() throws Exception {
+    void smallChangesToComparedRecordsAreDetected() throws Exception {
         holdAndFind();
         assertThat(owning(this::unnamed)).isEmpty();
     }
 
     /** Changes the content together with its hash, so that they still match. */
     @Test
-    void a_changed_sheet_is_told_on_its_own_page() throws Exception {
+    void changedProjectSheetIsReportedOnlyOnItsOwnPage() throws Exception {
         for (String asked : List.of("item", "request")) {
             List<List<Difference>> found = owning(owner -> {
                 owner.execute("SET LOCAL session_replication_role = replica");
@@ -272,7 +272,7 @@ class RecordTamperingIT {
 
     /** One charge appears unpaid again and the other paid. Both pages report the difference. */
     @Test
-    void a_payment_that_was_moved_is_told_on_both_charges() throws Exception {
+    void movedPaymentIsReportedOnBothCharges() throws Exception {
         List<String> moved = new ArrayList<>();
         List<Difference> found = owning(owner -> {
             owner.execute("SET LOCAL session_replication_role = replica");
@@ -294,7 +294,7 @@ class RecordTamperingIT {
 
     /** The difference is reported in the register and in the initiative to which the organisation contributed. */
     @Test
-    void an_organisation_that_is_called_otherwise_is_told_where_it_gives() throws Exception {
+    void renamedOrganisationIsReportedOnThePagesOfItsContributions() throws Exception {
         Map<String, Boolean> told = owning(owner -> {
             owner.execute("SET LOCAL session_replication_role = replica");
             Map<String, Object> given = owner.queryForMap(
@@ -327,7 +327,7 @@ class RecordTamperingIT {
     }
 
     @Test
-    void a_firm_that_nobody_entered_and_its_place_in_an_initiative_are_named() throws Exception {
+    void forgedFirmAndItsEnrolmentAreDetected() throws Exception {
         List<Difference> found = owning(owner -> {
             owner.execute("SET LOCAL session_replication_role = replica");
             String copy =
@@ -417,12 +417,12 @@ class RecordTamperingIT {
             publication_version | ended_at = prepared_at | ended_at IS NULL | publication closedAt""";
 
     @Test
-    void what_is_filled_in_where_history_tells_nothing_is_named() throws Exception {
+    void valueAbsentFromTheAuditLogIsDetected() throws Exception {
         assertThat(owning(this::untold)).isEmpty();
     }
 
     @Test
-    void a_paper_of_a_year_that_nobody_was_asked_with_is_named() throws Exception {
+    void forgedAnnualDocumentIsDetected() throws Exception {
         List<Difference> found = owning(owner -> {
             owner.update(
                     """
@@ -436,7 +436,7 @@ class RecordTamperingIT {
 
     /** The seat has another holder by now. */
     @Test
-    void whoever_left_a_seat_does_not_sit_there_again_unseen() throws Exception {
+    void removedEndDateOfASeatTenureIsDetected() throws Exception {
         Map<String, Object> seat = owning(
                 owner -> owner.queryForMap(
                         """
@@ -473,7 +473,7 @@ class RecordTamperingIT {
             business_market_step | true | market-step stage""";
 
     @Test
-    void a_row_that_stays_by_rule_and_is_gone_is_named() throws Exception {
+    void deletionOfARowThatMustBeKeptIsDetected() throws Exception {
         assertThat(owning(this::unmissed)).isEmpty();
     }
 
@@ -541,7 +541,7 @@ class RecordTamperingIT {
 
     /** Raw constants and ids from the tables do not count as readable text. */
     @Test
-    void what_differs_is_told_once_and_in_words() throws Exception {
+    void differencesAreReportedOnceWithLabelsInsteadOfIdsOrCodes() throws Exception {
         List<String> told = owning(owner -> {
             owner.execute("SET LOCAL session_replication_role = replica");
             for (String line : CHANGED.lines().toList()) {

@@ -54,7 +54,7 @@ class RestoredAuditLogIT {
     }
 
     @Test
-    void a_backup_made_under_load_fits_and_names_what_was_lost() throws Exception {
+    void backupTakenUnderLoadVerifiesAndItsRestoreReportsLostEntries() throws Exception {
         Path file = other.resolve("backup.zip");
         BackupManifest contents = whileOthersWrite(() -> new TakeBackup(auditLog.owned(), data).to(file));
         auditLog.record(stream, "later", "later", "later");
@@ -98,7 +98,7 @@ class RestoredAuditLogIT {
     }
 
     @Test
-    void a_second_copy_joins_when_it_is_new_and_after_a_restore(@TempDir Path second) throws Exception {
+    void secondInstanceJoinsWhenNewAndAfterARestore(@TempDir Path second) throws Exception {
         assertThat(auditLog.copy(second).alarms())
                 .as("an empty folder looks like a lost one")
                 .isNotEmpty();
@@ -143,7 +143,7 @@ class RestoredAuditLogIT {
     }
 
     @Test
-    void only_its_owner_reads_it_and_only_an_empty_database_takes_it() throws Exception {
+    void backupFileIsOwnerOnlyAndRestoreRequiresAnEmptyDatabase() throws Exception {
         Path file = other.resolve("backup.zip");
         new TakeBackup(auditLog.owned(), data).to(file);
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
@@ -156,14 +156,14 @@ class RestoredAuditLogIT {
     }
 
     @Test
-    void a_file_that_is_none_is_named() throws Exception {
+    void invalidOrMissingBackupFileIsRejected() throws Exception {
         Path text = Files.writeString(other.resolve("notes.zip"), "no backup");
         assertThatThrownBy(() -> BackupFile.open(text)).hasMessageContaining("is no backup of Hito");
         assertThatThrownBy(() -> BackupFile.open(other.resolve("none.zip"))).hasMessageContaining("There is no backup");
     }
 
     @Test
-    void a_file_of_a_newer_version_names_it() throws Exception {
+    void backupOfANewerVersionIsRejected() throws Exception {
         auditLog.asOwner(
                 "INSERT INTO flyway_schema_history (installed_rank, version, description, type, script, installed_by, execution_time, success)"
                         + " VALUES (9999, '9999', 'later', 'SQL', 'V9999__later.sql', 'x', 1, true)");

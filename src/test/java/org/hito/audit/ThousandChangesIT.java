@@ -138,7 +138,7 @@ class ThousandChangesIT {
     }
 
     @Test
-    void what_nobody_changed_is_quiet() throws Exception {
+    void untamperedDataRaiseNoAlarm() throws Exception {
         signed.make();
         undone((transaction, owner) -> {
             Look look = new Look(transaction, owner, folder);
@@ -151,7 +151,7 @@ class ThousandChangesIT {
     }
 
     @Test
-    void changes_of_the_trail_are_named_also_ten_checkpoints_later() throws Exception {
+    void auditLogChangesAreDetectedImmediatelyAndTenCheckpointsLater() throws Exception {
         signed.make();
         List<String> unnamed = new ArrayList<>();
         int[] count = {0, 0};
@@ -176,7 +176,7 @@ class ThousandChangesIT {
 
     /** The verifier reports only the first problem, so the changes are made one at a time. */
     @Test
-    void changes_of_a_proof_are_named_without_this_server() throws Exception {
+    void proofChangesAreDetectedOffline() throws Exception {
         UUID round = new JdbcTemplate(database)
                 .queryForObject(
                         "SELECT id FROM council_round WHERE outcome = 'APPROVED' ORDER BY id LIMIT 1", UUID.class);

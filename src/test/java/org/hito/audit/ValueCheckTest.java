@@ -25,7 +25,7 @@ class ValueCheckTest {
             .put(ValueCheck.VALUES, SaltedValues.commitment(salts, JsonMembers.of(DATA)));
 
     @Test
-    void values_as_they_were_written_are_right() {
+    void unchangedValuesPassTheCheck() {
         assertThat(new ValueCheck().of(1, leaf, salts, DATA)).isNull();
         JsonNode none = JsonMapper.shared()
                 .createObjectNode()
@@ -43,7 +43,7 @@ class ValueCheckTest {
                 "{\"gr\\ounds\":\"good\",\"vote\":\"APPROVE\"}",
                 ""
             })
-    void another_text_is_found(String data) {
+    void changedDataAreDetected(String data) {
         assertThat(new ValueCheck().of(1, leaf, salts, data)).isEqualTo(Flaw.DATA_CHANGED);
     }
 

@@ -55,7 +55,7 @@ class HitoBench {
     }
 
     @Test
-    void besideOthersAndBesideItself() throws Exception {
+    void runsAllBenchmarksWithoutFailures() throws Exception {
         Table table = new Table(Path.of("target", "bench.md"));
         table.note("First start, which plays the demonstration: %s. Large data: %d times the demonstration."
                 .formatted(Row.seconds(firstStart.toNanos()), TIMES));

@@ -39,7 +39,7 @@ class JarIT {
     Path folder;
 
     @Test
-    void it_comes_up_empty_and_says_where_to_begin() throws IOException, InterruptedException {
+    void emptyInstallationStartsAndPointsToTheFirstAdministratorPage() throws IOException, InterruptedException {
         Path data = folder.resolve("data");
         List<String> settings = List.of("--spring.profiles.active=own");
         try (Server server = Depth.isThorough() ? Server.jar(data, settings) : Server.quickJar(data, settings)) {
@@ -114,7 +114,7 @@ class JarIT {
     /** The first run unpacks the jar and archives its classes. The second one starts from that archive. */
     @Test
     @EnabledIf("org.hito.testing.Depth#isThorough")
-    void it_comes_up_as_a_service_and_once_more() throws IOException, InterruptedException {
+    void serviceStartsTwiceWithItsClassArchive() throws IOException, InterruptedException {
         Path data = folder.resolve("served");
         for (int run = 0; run < 2; run++) {
             try (Server server = Server.hito(data, List.of("--spring.profiles.active=own"))) {

@@ -12,7 +12,7 @@ class TurnsTest {
 
     /** Uncorrected, the medians are 200 and 90, because one side was disturbed in the turn of medium speed. */
     @Test
-    void aMachineThatChangesItsPaceDoesNotChangeTheRatio() throws Exception {
+    void varyingMachineSpeedDoesNotChangeTheRatio() throws Exception {
         double[][] turns = {{100, 90}, {200, 80}, {300, 270}};
         AtomicInteger turn = new AtomicInteger(-1);
 

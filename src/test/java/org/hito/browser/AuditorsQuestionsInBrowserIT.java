@@ -70,7 +70,7 @@ class AuditorsQuestionsInBrowserIT {
     }
 
     @Test
-    void whoApprovedWithWhichVotesAndPapers() {
+    void auditorFindsTheVotersVotesAndDocumentsOfADecision() {
         follow("Aprobaciones, votos y documentos");
         follow(DECISION);
         assertThat(auditor.text()).contains("Aprobado con condiciones", "Documentos de soporte", "Expediente");
@@ -78,7 +78,7 @@ class AuditorsQuestionsInBrowserIT {
     }
 
     @Test
-    void whatTheDossierHeldAndWhetherItIsTheSame() {
+    void auditorSeesThatTheDossierHashIsVerified() {
         follow("Aprobaciones, votos y documentos");
         follow(DECISION);
         follow("Expediente");
@@ -86,7 +86,7 @@ class AuditorsQuestionsInBrowserIT {
     }
 
     @Test
-    void whoWasRefusedWhatInAMonth() {
+    void auditorListsTheAccessDenialsOfAMonth() {
         follow("Accesos denegados este mes");
         type("Desde", calendar.today().minusMonths(1).toString());
         send("Filtrar");
@@ -95,7 +95,7 @@ class AuditorsQuestionsInBrowserIT {
     }
 
     @Test
-    void whoHadWhichRolesAndSeatsOnADay() {
+    void auditorListsRolesAndSeatsAsOfADate() {
         follow("Roles y puestos en una fecha");
         click();
         auditor.page.locator(".as-of-choose summary").click();
@@ -107,7 +107,7 @@ class AuditorsQuestionsInBrowserIT {
     }
 
     @Test
-    void howTheRecordStoodOnADay() {
+    void auditorViewsAnInitiativeAsOfADate() {
         type(
                 "Estado de una iniciativa en una fecha",
                 calendar.today().minusDays(200).toString());
@@ -120,7 +120,7 @@ class AuditorsQuestionsInBrowserIT {
     }
 
     @Test
-    void whetherADecisionIsTrueWithoutTheServer(@TempDir Path folder) throws Exception {
+    void auditorVerifiesADecisionProofOffline(@TempDir Path folder) throws Exception {
         follow("Descargar la prueba de " + DECISION);
         byte[] zip = proof();
         UnpackedProof.Verdict verdict = UnpackedProof.of(zip, folder).verify();
@@ -128,7 +128,7 @@ class AuditorsQuestionsInBrowserIT {
     }
 
     @Test
-    void everythingForAnOutsiderInOneFile(@TempDir Path folder) throws Exception {
+    void auditorDownloadsTheProofOfTheWholeCommunity(@TempDir Path folder) throws Exception {
         follow("Archivo completo, verificable sin Hito");
         UnpackedProof.of(proof(), folder);
         assertThat(Files.readString(folder.resolve("index.html")))
@@ -136,7 +136,7 @@ class AuditorsQuestionsInBrowserIT {
     }
 
     @Test
-    void whatHappenedAsAnEventLog() {
+    void auditorDownloadsTheOcelEventLog() {
         JsonNode log =
                 JsonMapper.shared().readTree(new String(take("Registro de eventos (OCEL)"), StandardCharsets.UTF_8));
         assertThat(log.path("events").size()).isGreaterThan(100);
@@ -144,20 +144,20 @@ class AuditorsQuestionsInBrowserIT {
     }
 
     @Test
-    void howLongStepsTookAndWhatWaits() {
+    void auditorViewsStepDurations() {
         follow("Duración de los pasos y pendientes");
         assertThat(auditor.text()).contains("El paso más");
         assertThat(auditor.page.locator("table tbody tr").count()).isPositive();
     }
 
     @Test
-    void whoPreparedAndAlsoDecided() {
+    void auditorFindsSeparationOfDutiesViolations() {
         follow("Segregación de funciones");
         assertThat(auditor.text()).contains("Preparó y también decidió", "Catalina Arango Mesa revisó el proyecto");
     }
 
     @Test
-    void whichVersionWasInForceAndWhatItChanged() {
+    void auditorSeesWhichModelVersionWasInForce() {
         follow("Cambios en formularios y diagramas");
         follow("Aprobación por el consejo");
         assertThat(auditor.text())
@@ -168,7 +168,7 @@ class AuditorsQuestionsInBrowserIT {
     }
 
     @Test
-    void whereTheMoneyOfAProjectWentDownToItsReceipts() {
+    void auditorTracesAProjectExpenseToItsReceipt() {
         follow("Recursos de un proyecto y sus soportes");
         follow("Laboratorio compartido de ensayos de alta tensión");
         assertThat(auditor.text()).contains("Banco de pruebas de media tensión", "Instrumentos del Norte");
@@ -176,14 +176,14 @@ class AuditorsQuestionsInBrowserIT {
     }
 
     @Test
-    void aSampleOfDecisionsThatIsTheSameEachTime() {
+    void auditorDrawsAReproducibleSampleOfDecisions() {
         String first = sample();
         fromTheStartPage();
         assertThat(sample()).isEqualTo(first).contains("Hito 1, actores movilizados");
     }
 
     @Test
-    void aSampleWithItsFiles(@TempDir Path folder) throws Exception {
+    void auditorDownloadsASampleWithItsFiles(@TempDir Path folder) throws Exception {
         sample();
         send("Descargar con sus archivos");
         assertThat(auditor.page.locator("#kept a[download]")).isVisible(new IsVisibleOptions().setTimeout(PATIENCE));
@@ -198,7 +198,7 @@ class AuditorsQuestionsInBrowserIT {
     }
 
     @Test
-    void whatWasFoundAndWhoAnswers() {
+    void auditorListsFindingsWithTheirOwners() {
         new ApiClient(port, as)
                 .post(
                         "auditor",
@@ -220,7 +220,7 @@ class AuditorsQuestionsInBrowserIT {
     }
 
     @Test
-    void howLongThingsAreKept() {
+    void auditorViewsRetentionPeriods() {
         follow("Conservación y borrado de datos");
         assertThat(auditor.text()).contains("10 años", "Ley 962 de 2005");
     }

@@ -36,7 +36,7 @@ class CouncilInBrowserIT {
 
     @Test
     @Order(1)
-    void votesOnAPhoneAndMayChangeIt() {
+    void memberVotesOnAPhoneAndTheBallotFormShowsTheVote() {
         try (Visitor member = Visitor.withSession(port, Screen.PHONE, as.session("council6"))) {
             member.open("/rounds/" + round());
             member.page.locator("input[name=vote][value=APPROVE]").check();
@@ -55,7 +55,7 @@ class CouncilInBrowserIT {
 
     @Test
     @Order(2)
-    void aRecusedMemberSeesNeitherPapersNorBallot() {
+    void recusedMemberSeesNoBallotForm() {
         try (Visitor member = Visitor.withSession(port, Screen.DESK, as.session("council3"))) {
             assertThat(member.status("/rounds/" + round())).isEqualTo(200);
             assertThat(member.page.locator("input[name=vote]").count()).isZero();
@@ -64,7 +64,7 @@ class CouncilInBrowserIT {
 
     @Test
     @Order(3)
-    void whatAMemberTypedIsStillThereWhenItsFieldComesBack() {
+    void typedConditionSurvivesSwitchingTheVoteOption() {
         try (Visitor member = Visitor.withSession(port, Screen.DESK, as.session("council4"))) {
             member.open("/rounds/" + round());
             member.page
@@ -91,7 +91,7 @@ class CouncilInBrowserIT {
     /** Members who have voted are recused first, so that their votes decide nothing as the voting base shrinks. */
     @Test
     @Order(4)
-    void theSecretaryCallsTheBodyAgainWhenNobodyIsLeft() {
+    void secretaryCallsANewRoundWhenAllMembersAreRecused() {
         String round = round();
         recuse("council6", round);
         for (String username : List.of("council1", "council2", "chair", "council4", "council5")) {

@@ -56,7 +56,7 @@ class CouncilOfSevenInBrowserIT {
     }
 
     @Test
-    void meetsOnThreeMilestonesFromPhones() throws IOException {
+    void councilHoldsASessionOnThreeMilestonesFromPhones() throws IOException {
         List<String> items = submitted();
         convene(items);
         clock.moveTo(one("SELECT planned FROM council_session WHERE id = ?::uuid", java.sql.Timestamp.class, id())

@@ -30,7 +30,7 @@ class DirectorsQuestionsInBrowserIT {
     As as;
 
     @Test
-    void theStartPageTellsWhichAreLateAndByHowMuch(@Autowired MovableClock clock) {
+    void homePageShowsLateInitiativesWithTheirDelay(@Autowired MovableClock clock) {
         clock.advance(Duration.ofDays(30));
         try (Visitor director = director()) {
             List<String> late = jdbc.queryForList(

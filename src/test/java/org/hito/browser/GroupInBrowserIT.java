@@ -26,7 +26,7 @@ class GroupInBrowserIT {
     As as;
 
     @Test
-    void carriesItsProjectUntilItIsClosed() {
+    void groupMemberProposesAProjectAndKeepsItsTaskAfterTheGroupCloses() {
         String initiative = one(
                 "SELECT id::text FROM initiative WHERE demo AND advisory_body IS NULL AND status = 'IN_CREATION' ORDER BY name DESC LIMIT 1");
         String member = one("SELECT id::text FROM person WHERE username = 'advisor9'");

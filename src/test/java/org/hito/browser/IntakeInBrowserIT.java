@@ -27,7 +27,7 @@ class IntakeInBrowserIT {
     As as;
 
     @Test
-    void goesStepByStepByKeyboardAndComesBackToWhatWasTyped() {
+    void formStepsWorkByKeyboardAndTheDraftIsRestored() {
         try (Visitor director = Visitor.withSession(port, Screen.DESK, as.session("director"))) {
             director.open(intake()).mustBeSound();
             assertThat(open(director)).isEqualTo("La idea");
@@ -60,7 +60,7 @@ class IntakeInBrowserIT {
     }
 
     @Test
-    void leadsToTheStepOfWhatIsWrongOnAPhone() {
+    void validationErrorOpensTheStepOfTheInvalidFieldOnAPhone() {
         try (Visitor director = Visitor.withSession(port, Screen.PHONE, as.session("director"))) {
             director.open(intake());
             director.page.fill("input[name=name]", "Feria en Lima");
@@ -87,7 +87,7 @@ class IntakeInBrowserIT {
     }
 
     @Test
-    void standsOnOnePageWithoutScript() {
+    void formIsShownOnOnePageWithoutJavaScript() {
         try (Visitor director = Visitor.withSession(port, Screen.PLAIN, as.session("director"))) {
             director.open(intake());
             assertThat(director.page.locator("input[name=screeningCost]").isVisible())

@@ -62,7 +62,7 @@ class LifecycleInBrowserIT {
      * browser.
      */
     @Test
-    void fromRegistrationThroughTwoYearsToAnOrderlyEnd() {
+    void initiativeIsRegisteredOperatesForTwoYearsAndCloses() {
         PlainVisitor director = new PlainVisitor(port, as.session("director")).open("/initiatives/new");
         Answers.submit(director, director.form().fill("name", NAME));
 

@@ -31,7 +31,7 @@ class LongFormInBrowserIT {
     As as;
 
     @Test
-    void whatIsTypedWhileARowGoesStays() {
+    void textTypedWhileARowIsBeingRemovedIsKept() {
         try (Visitor director = Visitor.withSession(port, Screen.DESK, as.session("director"))) {
             director.open("/initiatives/"
                             + jdbc.queryForObject(
@@ -62,7 +62,7 @@ class LongFormInBrowserIT {
     }
 
     @Test
-    void leadsBackToTheMistakeInAnEarlierPartAndAsksNothingTwice() {
+    void formReturnsToAnErrorInAnEarlierStepAndPrefillsKnownAnswers() {
         try (Visitor director = Visitor.withSession(port, Screen.DESK, as.session("director"))) {
             director.open("/initiatives/new");
             director.page.fill("input[name=name]", "Muebles del Valle");

@@ -24,7 +24,7 @@ class NotificationsInBrowserIT {
     As as;
 
     @Test
-    void aLinkOfAMailSignsInAndLandsOnTheThing() {
+    void mailLinkOpensItsTargetAfterSignIn() {
         String round = jdbc.queryForObject(
                 "SELECT substring(plain FROM '/rounds/[0-9a-f-]+') FROM notification_mail WHERE kind = 'ROUND_OPENED' LIMIT 1",
                 String.class);
@@ -41,7 +41,7 @@ class NotificationsInBrowserIT {
     }
 
     @Test
-    void theDemonstrationShowsItsMailsAndTheirLinksLeadSomewhere() {
+    void demoListsItsMailsAndTheirLinksWork() {
         Map<String, Object> told = jdbc.queryForMap("SELECT p.username, p.display_name FROM notification_mail m "
                 + "JOIN person p ON p.id = m.person WHERE m.kind = 'ROUND_OPENED' ORDER BY p.username LIMIT 1");
         try (Visitor member = Visitor.withSession(port, Screen.DESK, as.session((String) told.get("username")))) {
@@ -62,7 +62,7 @@ class NotificationsInBrowserIT {
     }
 
     @Test
-    void noMailTellsOfThePast() {
+    void demoOutboxHasNoNotificationOlderThan120Days() {
         assertThat(jdbc.queryForObject(
                         "SELECT count(*) FROM notification_outbox WHERE at < now() - interval '120 days'",
                         Integer.class))
@@ -70,7 +70,7 @@ class NotificationsInBrowserIT {
     }
 
     @Test
-    void choosesWhatToBeToldOnAPhone() {
+    void userChangesNotificationPreferencesOnAPhone() {
         try (Visitor member = Visitor.withSession(port, Screen.PHONE, as.session("advisor3"))) {
             member.open("/me").press("main a[href='/me/notifications']");
             member.page.selectOption("select[name=ROUND_CLOSED]", "DAILY");

@@ -46,7 +46,7 @@ class PasskeyInBrowserIT {
     MinutesScene minutes;
 
     @Test
-    void aPasskeyIsMadeShownAndTakenAwayWhenTheDeviceIsLost() throws Exception {
+    void passkeyIsRegisteredRequiredAtSignInAndRemovedByAnAdministrator() throws Exception {
         PersonView person = people.withPassword("llave-" + UUID.randomUUID(), PASSWORD, Role.DIRECTOR);
         try (Visitor visitor = withDevice(Screen.DESK)) {
             visitor.signIn(person.username(), PASSWORD);
@@ -81,7 +81,7 @@ class PasskeyInBrowserIT {
     }
 
     @Test
-    void whoeverAdministersMakesOneWhereTheCommunityDemandsIt() throws Exception {
+    void secretaryMustRegisterAPasskeyWhenTheCommunityRequiresIt() throws Exception {
         PersonView secretary = people.withPassword("firma-" + UUID.randomUUID(), PASSWORD, Role.SECRETARY);
         PersonView professional = people.withPassword("obra-" + UUID.randomUUID(), PASSWORD, Role.PROFESSIONAL);
         demand("DEMANDED");
@@ -102,7 +102,7 @@ class PasskeyInBrowserIT {
     }
 
     @Test
-    void aPasskeyFromBeforeTheSignInSignsMinutes() {
+    void onlyAPasskeyRegisteredBeforeSignInCanSignMinutes() {
         PersonView secretary = people.withPassword("acta-" + UUID.randomUUID(), PASSWORD, Role.SECRETARY);
         String page = minutes.awaitingSignatureOf(secretary.id());
         try (Visitor visitor = withDevice(Screen.DESK)) {

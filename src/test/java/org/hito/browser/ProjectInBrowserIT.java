@@ -31,7 +31,7 @@ class ProjectInBrowserIT {
     As as;
 
     @Test
-    void fromTheIdeaToTheClosingOverARecycleAndAHold() {
+    void projectRunsFromIdeaToClosingThroughARecycleAndAHold() {
         String initiative = one(
                 "SELECT i.id::text FROM initiative i WHERE i.status = 'OPERATING' AND i.demo AND i.advisory_body IS NOT NULL");
         PlainVisitor director = new PlainVisitor(port, as.session("director"));
@@ -84,7 +84,7 @@ class ProjectInBrowserIT {
     }
 
     @Test
-    void whatGatesReleasedIsSpentOnAPhoneAndNoMore() {
+    void expenseOnAPhoneIsLimitedToTheReleasedAmount() {
         String initiative = one("SELECT id::text FROM initiative WHERE status = 'OPERATING' AND demo");
         try (Visitor director = Visitor.withSession(port, Screen.PLAIN, as.session("director"))) {
             director.open("/initiatives/" + initiative + "/projects/new");
@@ -119,7 +119,7 @@ class ProjectInBrowserIT {
     }
 
     @Test
-    void whatMustBeMetIsNotLetThroughByThePage() {
+    void gateRejectsGoWhenAMandatoryCriterionIsNotMet() {
         String initiative = one("SELECT id::text FROM initiative WHERE status = 'OPERATING' AND demo");
         String task = "/tasks/%s";
         String open =

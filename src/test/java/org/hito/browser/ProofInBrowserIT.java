@@ -40,7 +40,7 @@ class ProofInBrowserIT {
     Path folder;
 
     @Test
-    void isTakenAwayAndCheckedWithoutTheServer() throws Exception {
+    void proofIsDownloadedAndVerifiedOffline() throws Exception {
         String round = jdbc.queryForObject(
                 "SELECT r.id::text FROM council_round r JOIN council_item i ON i.id = r.item WHERE r.outcome = 'APPROVED'"
                         + " AND i.phase IS NOT NULL ORDER BY r.opened_at LIMIT 1",

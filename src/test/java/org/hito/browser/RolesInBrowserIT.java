@@ -40,7 +40,7 @@ class RolesInBrowserIT {
     }
 
     @Test
-    void aComponentOfTheClusterMapBringsOutWhatItIsJoinedTo() {
+    void selectingAClusterMapComponentHighlightsItsConnections() {
         String map = "/initiatives/" + id("SELECT id::text FROM initiative WHERE status = 'OPERATING' AND demo LIMIT 1")
                 + "/map";
         try (Visitor director = Visitor.withSession(port, Screen.DESK, as.session("director"))) {

@@ -27,7 +27,7 @@ class SessionInBrowserIT {
     As as;
 
     @Test
-    void isHeldFromAPhone() {
+    void sessionRunsFromConveningToSignedMinutesOnAPhone() {
         try (Visitor secretary = Visitor.withSession(port, Screen.PHONE, as.session("secretary"))) {
             String session = convened(secretary);
             secretary.mustBeSound();

@@ -74,7 +74,7 @@ class SessionOfTenInBrowserIT {
     }
 
     @Test
-    void tenPointsAreDecidedOnPhonesAndTheMinutesSaySo() throws IOException {
+    void tenAgendaItemsAreHandledOnPhonesAndRecordedInTheMinutes() throws IOException {
         scene = beans.createBean(CouncilScene.class);
         client = beans.createBean(SessionClient.class);
         council = scene.council(SEATS, Rules.secretBallot(), List.of());

@@ -45,7 +45,7 @@ class TaskInBrowserIT {
     }
 
     @Test
-    void aRefusalKeepsWhatWasTypedAndSaysHowToMendIt() {
+    void validationFailureKeepsTheInputAndListsTheErrors() {
         try (Visitor director = Visitor.withSession(port, Screen.DESK, as.session("director"))) {
             String task = "/tasks/" + task("UserTask_AnswerRemarks");
             director.open(task);
@@ -76,7 +76,7 @@ class TaskInBrowserIT {
 
     /** Data that the register has about a firm are prefilled, and what the user typed is preserved. */
     @Test
-    void aFirmThatIsChosenByNameBringsWhatIsKnownOfIt() {
+    void choosingAFirmByNamePrefillsItsKnownFields() {
         Map<String, Object> firm = jdbc.queryForMap(
                 """
                 SELECT name, municipality, chain_links[1] AS link FROM organisation
@@ -130,7 +130,7 @@ class TaskInBrowserIT {
 
     /** The diagram viewer loads only when the user reaches it, and cached files are not sent again. */
     @Test
-    void aTaskIsLightOnTheLine() {
+    void taskPageStaysWithinItsDownloadSizeBudget() {
         String path = "/tasks/" + task("UserTask_IdentifyCriticalActivities");
         String origin = "http://127.0.0.1:" + port;
         Cookie session = new Cookie("SESSION", as.session("director")).setUrl(origin);
@@ -160,7 +160,7 @@ class TaskInBrowserIT {
 
     /** Partial answers and chosen files are saved automatically. A rejected file does not discard anything else. */
     @Test
-    void whatWasTypedAndChosenIsThereWhenThePageIsOpenedAgain() {
+    void typedTextAndUploadsAreRestoredWhenThePageIsReopened() {
         String task = task("UserTask_IdentifyCriticalActivities");
         try (Visitor director = Visitor.withSession(port, Screen.PHONE, as.session("director"))) {
             director.open("/tasks/" + task);
@@ -195,7 +195,7 @@ class TaskInBrowserIT {
 
     /** An upload takes time. If the user has continued typing, the focus does not jump back to the file field. */
     @Test
-    void aFileThatArrivesLeavesTheCursorWhereItIs() {
+    void finishedUploadDoesNotMoveTheFocus() {
         try (Visitor director = Visitor.withSession(port, Screen.DESK, as.session("director"))) {
             director.open("/tasks/" + task("UserTask_IdentifyCriticalActivities"));
             List<Route> held = new ArrayList<>();

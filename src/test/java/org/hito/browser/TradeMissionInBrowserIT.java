@@ -71,7 +71,7 @@ class TradeMissionInBrowserIT {
     private String mission = "";
 
     @Test
-    void fromTheInvitationToTheDealsOfAYearLater() {
+    void tradeMissionRunsFromInvitationToSalesReportedAYearLater() {
         // freeze the clock, so that a mail and its question have the same timestamp
         clock.moveTo(clock.instant());
         initiative = withFirms();

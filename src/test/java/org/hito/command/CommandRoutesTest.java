@@ -76,7 +76,7 @@ class CommandRoutesTest {
     }
 
     @Test
-    void whatAPageDoesWithoutACommandCanBeDoneThroughTheApi() {
+    void pageWriteRoutesWithoutACommandHaveAnApiEquivalent() {
         Map<String, HandlerMethod> routes = routes();
         List<String> equivalents = new ArrayList<>();
         routes.forEach((route, handler) -> {

@@ -16,7 +16,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 class FormVersionTest {
 
     @Test
-    void aTripThroughTheBrowserChangesNoValue() {
+    void valuesReformattedByTheBrowserCountAsUnchanged() {
         FormVersion opened = opened("{'text':'a\\nb','amount':10.50,'tags':['x','y'],'box':false,'none':null}");
 
         assertThat(opened.had("text", " a\r\nb")).isTrue();

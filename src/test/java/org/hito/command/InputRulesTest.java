@@ -172,7 +172,7 @@ class InputRulesTest {
     }
 
     @Test
-    void aHandWrittenPageAsksToo() {
+    void handWrittenPageAlsoWarnsAboutADistantDate() {
         MoneyScene money = new MoneyScene(beans);
         beans.getBean(JdbcClient.class)
                 .sql("UPDATE initiative SET status = 'OPERATING' WHERE id = ?")

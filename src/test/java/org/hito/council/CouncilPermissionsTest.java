@@ -172,7 +172,7 @@ class CouncilPermissionsTest {
 
     @ParameterizedTest
     @EnumSource
-    void what_is_named_is_done_and_what_is_not_named_is_refused(State state) {
+    void offeredActionsSucceedAndAllOthersAreRejected(State state) {
         council = scene.council(5);
         secretary = scene.secretary(council);
         Matter matter = state.made.apply(this);
@@ -205,7 +205,7 @@ class CouncilPermissionsTest {
     }
 
     @Test
-    void in_a_body_of_two_no_claim_is_offered_that_nobody_could_rule_on() {
+    void recusalClaimIsNotOfferedInABodyOfTwo() {
         council = scene.council(2);
 
         assertThat(may(round(council.item()), as.person(council.chair())))

@@ -30,7 +30,7 @@ class CommandsIT {
     private int status;
 
     @Test
-    void aCommunityMovesToAnotherMachineIsBackedUpAndGoesBack() throws Exception {
+    void backupCheckAndRestoreCommandsMoveAndRollBackAnInstallation() throws Exception {
         TestPostgres.Database elsewhere = TestPostgres.fresh();
         Path moved = folder.resolve("moved.zip");
         new TakeBackup(
@@ -65,7 +65,7 @@ class CommandsIT {
     }
 
     @Test
-    void ofOldBackupsOneADayAWeekAndAMonthStays() {
+    void retentionKeepsDailyWeeklyAndMonthlyBackups() {
         Instant now = Instant.parse("2026-12-20T07:00:00Z");
         List<StoredBackup> all = new ArrayList<>();
         for (int hours = 0; hours < 24 * 500; hours += 12) {

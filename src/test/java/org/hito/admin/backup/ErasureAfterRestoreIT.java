@@ -62,7 +62,7 @@ class ErasureAfterRestoreIT {
     private final String mark = UUID.randomUUID().toString().substring(0, 8);
 
     @Test
-    void aPersonWhoCameBackWithABackupIsErasedAgainAndAuditorsSeeIt() throws Exception {
+    void personRestoredFromABackupIsErasedAgainAndListedForAuditors() throws Exception {
         String auditor = as.bearer("auditor");
         UUID person = community.as(
                 as.view("admin").id(),

@@ -70,7 +70,7 @@ class FullDataExportTest {
     }
 
     @Test
-    void isForAdministratorsAndOnRecord() throws IOException, InterruptedException {
+    void exportIsRestrictedToAdministratorsAndAudited() throws IOException, InterruptedException {
         ApiClient client = new ApiClient(port, as);
         client.get("director", "/api/community/export.zip").must(403);
         client.get("auditor", "/api/community/export.zip").must(403);

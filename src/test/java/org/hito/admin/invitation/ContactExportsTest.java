@@ -79,7 +79,7 @@ class ContactExportsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"Total: 2 personas", "Total de personas: 2", "Fuente: Cámara de comercio"})
-    void aClosingLineIsNobody(String line) {
+    void footerLineIsNotReadAsAPerson(String line) {
         assertThat(read("Nombre;Correo\nAna Ruiz;ana@example.org\nEva Mora;\n" + line))
                 .containsExactly("Ana Ruiz <ana@example.org>", "Eva Mora <>");
     }

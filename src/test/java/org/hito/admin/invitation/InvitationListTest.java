@@ -43,7 +43,7 @@ class InvitationListTest {
     As as;
 
     @Test
-    void everyLineSaysWhatIsWrongAndTheOthersAreInvited() throws Exception {
+    void invalidRowsReportTheirErrorsAndValidRowsAreInvited() throws Exception {
         String mail = UUID.randomUUID() + "@ejemplo.org";
         String read = brought(
                         """
@@ -88,7 +88,7 @@ class InvitationListTest {
     }
 
     @Test
-    void whoeverBringsAListSaysWhatItsHeadingsDoNot() throws Exception {
+    void uploaderMapsColumnsWithUnrecognisedHeadings() throws Exception {
         String read = brought("Quién;Dónde\nOfelia Rúa;Bogotá\n")
                 .andReturn()
                 .getResponse()
@@ -125,7 +125,7 @@ class InvitationListTest {
         "google-contacts.csv,FURTHER_ADDRESSES",
         "google-contacts.csv,UNUSED_COLUMN"
     })
-    void namesWhatIsHiddenOrUnused(String file, String code) throws Exception {
+    void warnsAboutHiddenRowsExtraAddressesAndUnusedColumns(String file, String code) throws Exception {
         sample(file, "").andExpect(jsonPath("$.warnings[*].code").value(hasItem(code)));
     }
 
@@ -269,7 +269,7 @@ class InvitationListTest {
     }
 
     @Test
-    void smallAccentsAmongCapitalsAreStillThoseOfWindows() throws Exception {
+    void lowercaseAccentsAmongCapitalsAreDecodedAsWindows1252() throws Exception {
         sample("capitals-small-accents-1252.csv", "")
                 .andExpect(jsonPath("$..displayName").value(hasItem("MARíA MUñOZ PEñA")))
                 .andExpect(jsonPath("$.warnings").isEmpty());

@@ -98,7 +98,7 @@ class DatabaseOutageIT {
     }
 
     @Test
-    void everythingAnswersAtOnceAndTheLogHasTwoLines(CapturedOutput output) throws Exception {
+    void requestsReturn503DuringAnOutageAndOnlyItsStartAndEndAreLogged(CapturedOutput output) throws Exception {
         community.person("operator", "ADMINISTRATOR");
         String[] token = {"Authorization", as.bearer("operator")};
         String[] session = {"Cookie", "SESSION=" + as.session("operator")};

@@ -31,7 +31,7 @@ class MetricsPortIT {
     MetricsPort asSet;
 
     @Test
-    void tellsOfRequestsJobsMailsPoolAndCheckpoints() throws Exception {
+    void exposesRequestJobMailPoolAndCheckpointMetrics() throws Exception {
         assertThat(asSet.address()).as("off unless set").isZero();
         get(port, "/sign-in");
         get(port, "/sign-in");

@@ -82,7 +82,7 @@ class ErasedFormsTest {
     }
 
     @Test
-    void a_finding_loses_the_shorter_forms_too() {
+    void shorterFormsOfTheNameAreErasedFromAFinding() {
         UUID person = person("Yolima " + barrientos + " " + cuervo);
         String finding = finding("Yolima " + barrientos + " no firmó. Lo dijo YOLIMA\\n" + barrientos.toUpperCase()
                 + " el lunes; la señora " + barrientos + " Cuervo" + mark + " lo negó, y Yolima volvió.");
@@ -106,7 +106,7 @@ class ErasedFormsTest {
     }
 
     @Test
-    void what_could_mean_somebody_else_stays_and_the_preview_says_why() {
+    void ambiguousNameFormsAreKeptAndThePreviewExplainsWhy() {
         UUID person = person("Juan Carlos " + barrientos + " " + cuervo);
         UUID other = person("Juan " + barrientos + " Díaz");
         community.takesPart(scene.registered().initiative(), "Telares Carlos " + cuervo + " SAS", ActorKind.FIRM);
@@ -130,7 +130,7 @@ class ErasedFormsTest {
     }
 
     @Test
-    void a_name_of_two_words_goes_as_it_is() {
+    void twoWordNameIsErasedOnlyAsAWhole() {
         UUID person = person("Yolima " + barrientos);
         String finding = finding("Lo dijo Yolima " + barrientos + ", hermana de Luz " + barrientos + ".");
         assertThat(JsonPath.<List<String>>read(

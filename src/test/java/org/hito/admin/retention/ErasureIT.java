@@ -136,7 +136,7 @@ class ErasureIT {
 
     /** A username may spell out the person's name, but may also be an ordinary word in any text. */
     @Test
-    void a_username_goes_from_the_entries_of_its_account_and_stays_in_texts() {
+    void usernameIsErasedFromAccountEntriesButKeptInOtherText() {
         String username = "rpenuela" + mark;
         UUID admin = as.view("admin").id();
         UUID somebody = community.as(
@@ -169,7 +169,7 @@ class ErasureIT {
     }
 
     @Test
-    void a_person_is_erased_everywhere_and_the_proof_still_holds(@TempDir Path folder) throws Exception {
+    void personIsErasedEverywhereAndTheProofStillVerifies(@TempDir Path folder) throws Exception {
         String path = "/api/people/" + person + "/erasure";
         String outlook = send(200, "auditor", get(path), null);
         assertThat(JsonPath.<List<String>>read(outlook, "$.words")).contains(name, mail);
@@ -270,7 +270,7 @@ class ErasureIT {
     }
 
     @Test
-    void a_hold_for_a_case_stops_it_until_it_is_lifted() {
+    void retentionHoldBlocksErasureUntilItIsLifted() {
         String path = "/api/people/" + person + "/erasure";
         String about = "{\"about\":\"" + person + "\",\"grounds\":\"%s\"}";
         send(400, "admin", post("/api/retention/holds"), about.formatted(" "));
@@ -294,7 +294,7 @@ class ErasureIT {
 
     /** After the erasure its preview is gone, while reasons written by others still contain the name. */
     @Test
-    void its_entry_tells_what_went_and_what_stays_until_when() {
+    void erasureEntryListsWhatWasErasedAndWhatIsRetainedUntilWhen() {
         CouncilScene.Before body = council.council(5);
         Answer.of(
                 mvc,
@@ -328,7 +328,7 @@ class ErasureIT {
     }
 
     @Test
-    void its_entry_tells_that_the_name_of_who_decided_stays() {
+    void erasureEntryStatesThatTheNameOfACouncilSecretaryIsRetained() {
         CouncilScene.Before body = council.council(5);
         UUID secretary = council.secretary(body);
         sessions.convened(secretary, body.body());
@@ -365,7 +365,7 @@ class ErasureIT {
 
     /** The roles are logged as if an administrator had removed them one by one. */
     @Test
-    void roles_that_go_are_on_record() {
+    void rolesRemovedByAnErasureAreAudited() {
         send(200, "admin", patch("/api/people/" + person), "{\"roles\":[\"PROFESSIONAL\",\"SECRETARY\"]}");
         assertThat(Answer.of(
                         mvc,
@@ -390,7 +390,7 @@ class ErasureIT {
     }
 
     @Test
-    void whoever_is_asked_for_the_reason_has_to_choose_one() {
+    void blankOrUnknownErasureReasonIsRejected() {
         String path = "/api/people/" + person + "/erasure";
         for (String none : List.of("", "BECAUSE")) {
             assertThat(send(400, "admin", post(path), "{\"ground\":\"%s\"}".formatted(none)))
@@ -409,7 +409,7 @@ class ErasureIT {
 
     /** Simulates restoring a backup that was made before the erasure. */
     @Test
-    void an_erasure_that_the_trail_does_not_know_is_repeated() throws Exception {
+    void erasureMissingFromTheAuditLogIsRepeated() throws Exception {
         Files.createDirectories(data);
         Files.writeString(
                 data.resolve("erasures.jsonl"),

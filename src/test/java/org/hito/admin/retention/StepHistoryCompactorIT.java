@@ -68,7 +68,7 @@ class StepHistoryCompactorIT {
     Community community;
 
     @Test
-    void what_the_engine_forgets_is_read_as_before_today_and_on_earlier_days() {
+    void compactedHistoryReadsTheSameTodayAndAsOfEarlierDates() {
         Instant now = clock.instant();
         clock.moveTo(now);
         List<Instant> days = Depth.sample(List.of(30, 200, 500, 900), 2).stream()

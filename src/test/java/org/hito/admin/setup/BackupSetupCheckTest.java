@@ -26,7 +26,7 @@ class BackupSetupCheckTest {
                 "hito.checkpoints.copies=ana@example.org spring.mail.host=localhost | no-backup",
                 "hito.checkpoints.copies=ana@example.org,/mnt/copies hito.backup.folder=/b | ''"
             })
-    void warnsARealInstallationAboutWhatItLacks(String settings, String expected) {
+    void warnsAboutMissingBackupSettingsOutsideTheDemo(String settings, String expected) {
         new ApplicationContextRunner()
                 .withInitializer(it ->
                         it.getBeanFactory().setConversionService(ApplicationConversionService.getSharedInstance()))

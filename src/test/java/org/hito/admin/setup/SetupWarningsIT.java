@@ -64,7 +64,7 @@ class SetupWarningsIT {
     }
 
     @Test
-    void onlyAdministratorsAndAuditorsReadThem() {
+    void onlyAdministratorsAndAuditorsCanReadSetupWarnings() {
         assertThat(page("auditor", "/setup-warnings")).contains("hito.backup.foldr");
         assertThat(page("director", "/")).doesNotContain("/setup-warnings");
         Answer.of(mvc, 403, get("/setup-warnings").with(as.visitor("director")));

@@ -66,7 +66,7 @@ class QuestionnaireTest {
                     measure: years, column: at, where: {at: {max: today-1y}}                            | 3 | 1.33
                     where: {source: LOCAL}                                                              | 3 |
                     """)
-    void calculates(String keys, int cited, BigDecimal value) {
+    void itemQueryCalculatesItsValueAndCitesItsRows(String keys, int cited, BigDecimal value) {
         RowQuery.Result result = parse(withItem(keys)).item("a").query().run(ROWS, TODAY);
 
         assertThat(result.cited()).hasSize(cited);

@@ -15,14 +15,14 @@ class DecisionTableChangesTest {
     private static final Rule NONE = new Rule("none", Map.of("Firms", "0"));
 
     @Test
-    void ofARowThatChangedOnlyThoseCellsAreTold() {
+    void changedRowReportsOnlyItsChangedCells() {
         assertThat(between(
                         List.of(ENOUGH, FEW), List.of(new Rule("enough", Map.of("Firms", ">= 5", "Met", "true")), FEW)))
                 .containsExactly(new VersionChange(Kind.CHANGED, "enough", "row 1", "Firms: >= 3", "Firms: >= 5"));
     }
 
     @Test
-    void aRowThatCameOrWentMovesNoOther() {
+    void addedOrRemovedRowDoesNotMarkOtherRowsAsMoved() {
         assertThat(between(List.of(ENOUGH, FEW), List.of(NONE, ENOUGH)))
                 .containsExactly(
                         new VersionChange(Kind.ADDED, "none", "row 1", null, "Firms: 0"),
@@ -30,7 +30,7 @@ class DecisionTableChangesTest {
     }
 
     @Test
-    void theirOrderCountsWhereTheFirstRowThatFitsDecides() {
+    void reorderedRowsAreReportedAsMoved() {
         assertThat(between(List.of(NONE, FEW), List.of(FEW, NONE)))
                 .containsExactly(
                         new VersionChange(Kind.MOVED, "few", "row 1", "row 2", null),

@@ -52,7 +52,7 @@ class PastVersionsTest {
     }
 
     @Test
-    void questions_that_came_went_or_became_required_are_told_by_name() throws IOException {
+    void addedRemovedRenamedAndNewlyRequiredQuestionsAreReported() throws IOException {
         String first = Files.readString(Path.of(FORM)).replace("\"id\": \"record-spending\"", "\"id\": \"tested\"");
         deploy("forms/project/tested.form", first);
         deploy("forms/project/tested.form", first);
@@ -78,7 +78,7 @@ class PastVersionsTest {
     }
 
     @Test
-    void choices_are_shown_and_those_that_came_and_went_are_told() throws IOException {
+    void optionsAreShownAndChangedOptionsAreReported() throws IOException {
         String first = Files.readString(Path.of("forms/council/vote-on-milestone.form"))
                 .replace("\"id\": \"vote-on-milestone\"", "\"id\": \"tested-choice\"");
         deploy("forms/council/tested-choice.form", first);
@@ -98,7 +98,7 @@ class PastVersionsTest {
     }
 
     @Test
-    void a_question_says_after_which_answer_it_is_asked_and_when_it_is_needed() {
+    void questionShowsWhenItIsAskedAndWhenItIsRequired() {
         assertThat(versions.show("vote-on-milestone:1", null).questions())
                 .extracting(it -> it.field().path(), FormQuestion::only)
                 .containsExactly(
@@ -114,7 +114,7 @@ class PastVersionsTest {
     }
 
     @Test
-    void a_task_that_others_do_under_another_name_is_told_and_the_old_diagram_stays() throws Exception {
+    void renamedAndReassignedTaskIsReportedAndTheOldDiagramIsKept() throws Exception {
         String first = Files.readString(Path.of(MODEL)).replace("\"agreed-task\"", "\"tested-model\"");
         deploy("bpmn/council/tested-model.bpmn", first);
         deploy(
@@ -134,7 +134,7 @@ class PastVersionsTest {
     }
 
     @Test
-    void a_minimum_that_was_raised_in_a_table_is_told_forwards_from_either_version() throws IOException {
+    void raisedMinimumIsReportedFromOldToNewWhicheverVersionIsOpened() throws IOException {
         String first = Files.readString(Path.of("bpmn/creation/phase-readiness.dmn"))
                 .replace("\"phase-readiness\"", "\"tested-table\"");
         deploy("bpmn/creation/tested-table.dmn", first);
@@ -159,7 +159,7 @@ class PastVersionsTest {
     }
 
     @Test
-    void the_entry_of_a_finished_task_leads_to_its_form_and_to_the_model_in_force() {
+    void auditEntryOfACompletedTaskLinksToItsFormAndModelVersions() {
         Stage stage = scene.registered();
         scene.workOn(stage, "formulate-hypothesis");
         int submitted = scene.trail(stage).lastIndexOf("task.submitted") + 1;

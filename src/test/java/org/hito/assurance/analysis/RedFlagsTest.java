@@ -75,7 +75,7 @@ class RedFlagsTest {
     }
 
     @Test
-    void a_list_says_that_it_is_not_whole_only_while_it_is_not() {
+    void listShowsNoIncompleteWarningOnceTheScanHasFinished() {
         found(RedFlag.LATE);
 
         assertThat(Answer.of(mvc, 200, get("/audit/clues?clue=LATE").with(as.visitor(auditor))))
@@ -85,7 +85,7 @@ class RedFlagsTest {
     }
 
     @Test
-    void whoever_prepared_a_project_and_decided_on_it_is_told_with_both_entries() {
+    void proposingAndDecidingTheSameProjectIsFlaggedWithBothEntries() {
         UUID other = scene.person("professional", "PROFESSIONAL");
         String own = UUID.randomUUID().toString();
         String foreign = UUID.randomUUID().toString();
@@ -104,7 +104,7 @@ class RedFlagsTest {
     }
 
     @Test
-    void a_party_that_votes_is_found_however_its_name_is_written_and_others_are_not() {
+    void voteByAnInterestedPartyIsFlaggedHoweverItsNameIsSpelled() {
         String title = "Uso del laboratorio";
         wrote(
                 stage.director(),
@@ -126,7 +126,7 @@ class RedFlagsTest {
     }
 
     @Test
-    void a_party_votes_on_its_own_matter_and_not_on_another_one_of_the_same_title() {
+    void partyVoteIsFlaggedOnlyOnItsOwnMatterEvenIfTitlesAreEqual() {
         scene.workUntilNothingWaits(stage);
         scene.council(stage, Vote.APPROVE);
         Map<String, Object> round = jdbc.sql(
@@ -157,7 +157,7 @@ class RedFlagsTest {
     }
 
     @Test
-    void of_two_alike_payments_only_the_one_to_somebody_of_the_initiative_is_a_clue() {
+    void similarPaymentsAreFlaggedSeparatelyByPayeeAndMissingReceipt() {
         String contribution = contribution();
         wrote(
                 stage.director(),
@@ -180,7 +180,7 @@ class RedFlagsTest {
 
     /** For older entries, the payee and the evidence file are stored only in the table rows. */
     @Test
-    void entries_of_earlier_versions_are_told_apart_too() {
+    void similarPaymentsLoggedByEarlierVersionsAreFlaggedSeparately() {
         String contribution = contribution().substring(CONTRIBUTIONS.length() + 1);
         for (String payee : List.of("Papelería Tres", "Hilos del Sur")) {
             jdbc.sql(
@@ -224,7 +224,7 @@ class RedFlagsTest {
     }
 
     @Test
-    void money_that_went_back_to_its_giver_without_a_file_is_both_clues() {
+    void paymentToItsContributorWithoutAReceiptRaisesBothRedFlags() {
         String contribution = contribution();
         send(contribution + "/spendings", movement("Hilos", ",\"payee\":\"hilos del sur\""));
         String receipt = ",\"evidence\":[\"" + scene.upload(stage) + "\"]";
@@ -248,7 +248,7 @@ class RedFlagsTest {
     }
 
     @Test
-    void what_is_written_down_within_a_month_is_not_dated_back() {
+    void entryIsFlaggedAsBackdatedOnlyBeyondTheDayLimit() {
         LocalDate today = calendar.today();
         for (int days : List.of(RedFlag.DAYS_BACK, RedFlag.DAYS_BACK + 1)) {
             wrote(
@@ -262,7 +262,7 @@ class RedFlagsTest {
     }
 
     @Test
-    void a_milestone_that_was_sent_back_after_its_planned_day_is_late_and_reopened() {
+    void milestoneReturnedAfterItsPlannedDateIsFlaggedAsLateAndReopened() {
         clock.advance(Duration.ofDays(3000));
         scene.workUntilNothingWaits(stage);
         scene.council(stage, Vote.RETURN);
@@ -272,7 +272,7 @@ class RedFlagsTest {
     }
 
     @Test
-    void a_gate_decided_after_its_task_was_due_is_late_and_others_are_not() {
+    void onlyAGateDecidedAfterItsDueDateIsFlaggedAsLate() {
         String late = UUID.randomUUID().toString();
         String inTime = UUID.randomUUID().toString();
         for (String project : List.of(late, inTime)) {
@@ -300,7 +300,7 @@ class RedFlagsTest {
 
     /** The database owner removes an entry from the red flag lists. This is reported, and the next full scan restores it. */
     @Test
-    void a_clue_that_was_hidden_is_missed() {
+    void deletedRedFlagIsDetectedAndRestoredByTheNextScan() {
         LocalDate day = calendar.today().minusDays(90);
         wrote(stage.director(), entry("operation.communicated").with("day", day.toString()));
         look.scanAll();
@@ -316,7 +316,7 @@ class RedFlagsTest {
     }
 
     @Test
-    void every_list_is_the_auditors_alone_and_costs_the_same_however_much_it_finds() throws Exception {
+    void listsAreForAuditorsOnlyAndQueryTheAuditLogAtMostThreeTimes() throws Exception {
         String opened;
         do {
             // entries written by other tests are scanned first

@@ -37,7 +37,7 @@ class StepDurationsTest {
     As as;
 
     @Test
-    void a_step_took_the_days_between_its_opening_and_its_end_and_one_that_is_open_waits() {
+    void completedStepReportsItsDurationAndAnOpenStepCountsAsWaiting() {
         Stage stage = scene.registered();
         String times = "/api/initiatives/" + stage.initiative() + "/times?model=phase-mobilisation";
         String before = read(200, stage.director(), times);
@@ -68,7 +68,7 @@ class StepDurationsTest {
     }
 
     @Test
-    void auditors_read_all_initiatives_together_and_nobody_reads_what_is_not_theirs() {
+    void auditorsSeeAllDurationsAndDirectorsOnlyThoseOfTheirInitiatives() {
         Stage stage = scene.registered();
         UUID auditor = scene.person("auditor", "AUDITOR");
         String all = read(200, auditor, "/api/audit/times");

@@ -13,7 +13,7 @@ class VersionChangesTest {
     private static final Part START = part("start");
 
     @Test
-    void aStepBetweenTwoOthersIsNewAndMovesNeither() {
+    void insertedStepDoesNotMarkItsNeighboursAsMoved() {
         List<VersionChange> changes = between(
                 List.of(START, part("ask", "start"), part("answer", "ask")),
                 List.of(START, part("ask", "start"), part("check", "ask"), part("answer", "check")));
@@ -24,7 +24,7 @@ class VersionChangesTest {
     }
 
     @Test
-    void whatWasLeftOutIsGoneAndTheRestClosesTheGap() {
+    void removedStepDoesNotMarkItsNeighboursAsMoved() {
         List<VersionChange> changes = between(
                 List.of(START, part("ask", "start"), part("check", "ask"), part("answer", "check")),
                 List.of(START, part("ask", "start"), part("answer", "ask")));
@@ -35,7 +35,7 @@ class VersionChangesTest {
     }
 
     @Test
-    void twoStepsThatChangedPlacesSayAfterWhatTheyCome() {
+    void swappedStepsReportTheirOldAndNewPredecessors() {
         List<VersionChange> changes = between(
                 List.of(START, part("ask", "start"), part("answer", "ask")),
                 List.of(START, part("ask", "answer"), part("answer", "start")));

@@ -45,7 +45,7 @@ class FindingTest {
     As as;
 
     @Test
-    void a_finding_goes_to_its_owner_and_back_until_it_is_closed() {
+    void findingAlternatesBetweenOwnerAndAuditorUntilItIsClosed() {
         UUID auditor = community.person("auditor", "AUDITOR");
         UUID owner = community.person("owner", null);
         String written = send(201, auditor, post("/api/findings"), WRITTEN.formatted(owner, "\"system/1\""));
@@ -99,7 +99,7 @@ class FindingTest {
     }
 
     @Test
-    void only_auditors_write_findings_and_only_about_what_is_on_record() {
+    void onlyAuditorsCreateFindingsAndTheCitedEntryMustExist() {
         UUID owner = community.person("owner", null);
         send(403, owner, post("/api/findings"), WRITTEN.formatted(owner, "null"));
         String refused = send(
@@ -112,7 +112,7 @@ class FindingTest {
 
     /** A person whose account is closed can no longer answer. */
     @Test
-    void a_finding_whose_owner_has_left_is_given_to_somebody_else() {
+    void findingOfADisabledOwnerCanBeReassigned() {
         UUID auditor = community.person("auditor", "AUDITOR");
         UUID admin = community.person("admin", "ADMINISTRATOR");
         UUID owner = community.person("owner", null);
@@ -173,7 +173,7 @@ class FindingTest {
 
     /** A new owner would have nothing to do, and the person who answered would lose access to the finding. */
     @Test
-    void a_finding_that_was_answered_stays_with_who_answered() {
+    void answeredFindingCannotBeReassignedUntilItIsReturned() {
         UUID auditor = community.person("auditor", "AUDITOR");
         UUID owner = community.person("owner", null);
         UUID next = community.person("next", null);
@@ -204,7 +204,7 @@ class FindingTest {
 
     /** The review of an answer does not wait for an auditor who has left. */
     @Test
-    void another_auditor_looks_at_the_answer_where_the_writer_has_left() {
+    void anotherAuditorReviewsTheAnswerIfTheAuthorIsDisabled() {
         UUID writer = community.person("writer", "AUDITOR");
         UUID auditor = community.person("auditor", "AUDITOR");
         UUID admin = community.person("admin", "ADMINISTRATOR");

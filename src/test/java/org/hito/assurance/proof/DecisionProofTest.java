@@ -64,7 +64,7 @@ class DecisionProofTest {
     }
 
     @Test
-    void every_flipped_byte_missing_and_added_file_is_named() throws Exception {
+    void verifierReportsChangedMissingAndAddedFiles() throws Exception {
         scene.council(stage, Vote.APPROVE);
         UnpackedProof proof = UnpackedProof.of(zip(scene.chair(stage)), folder.resolve("proof"));
         Verdict whole = proof.verify();
@@ -118,7 +118,7 @@ class DecisionProofTest {
     }
 
     @Test
-    void a_changed_record_is_named_and_what_nobody_changed_gives_the_same_bytes() throws Exception {
+    void proofIsReproducibleAndReportsATamperedBallot() throws Exception {
         UUID chair = scene.chair(stage);
         assertThat(answer(chair).getStatus()).as("while it is voted on").isEqualTo(409);
         scene.council(stage, Vote.APPROVE);

@@ -41,7 +41,7 @@ class DocumentHashEntryFinderTest {
             List.of()));
 
     @Test
-    void papers_of_one_title_or_with_one_content_are_several() {
+    void documentsWithTheSameTitleOrContentAreFoundSeparately() {
         submitted(3, "one", List.of(paper("Informe", SAME), paper("Informe", OTHER), paper("Costos y/o plazos", SAME)));
         submitted(4, "two", List.of(paper("Informe", SAME)));
 
@@ -56,7 +56,7 @@ class DocumentHashEntryFinderTest {
     }
 
     @Test
-    void an_entry_of_before_tells_them_as_its_evidence() {
+    void documentsOfALegacyEntryAreFoundInItsEvidence() {
         submitted(5, "three", null);
 
         assertThat(seals.given.get(SAME)).extracting(it -> it.place().at()).containsExactly("leaf/evidence/Informe");

@@ -33,7 +33,7 @@ class PreparedProofsTest {
     }
 
     @Test
-    void an_erasure_takes_away_what_lies_there_and_what_is_being_written() throws InterruptedException {
+    void erasureInvalidatesStoredAndInProgressProofs() throws InterruptedException {
         shelf.make(person, "/before", proof(() -> {}));
         finish("/first");
         Path file = Objects.requireNonNull(kept("/before").file());
@@ -54,7 +54,7 @@ class PreparedProofsTest {
     }
 
     @Test
-    void what_another_copy_of_the_application_has_erased_is_not_taken_away_here() throws InterruptedException {
+    void erasureOnAnotherInstanceInvalidatesAndDeletesAStoredProof() throws InterruptedException {
         shelf.make(person, "/before", proof(() -> {}));
         finish("/first");
         Path file = Objects.requireNonNull(kept("/before").file());

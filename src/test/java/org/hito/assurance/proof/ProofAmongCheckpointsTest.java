@@ -53,7 +53,7 @@ class ProofAmongCheckpointsTest {
     Path folder;
 
     @Test
-    void a_decision_fits_after_many_checkpoints_of_two_copies() throws Exception {
+    void decisionProofVerifiesAfterManyCheckpointsOfTwoInstances() throws Exception {
         SecondInstance another = new SecondInstance(folder.resolve("another"), database);
         Stage stage = scene.registered();
         scene.workUntilNothingWaits(stage);

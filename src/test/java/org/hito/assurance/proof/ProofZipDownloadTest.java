@@ -21,7 +21,7 @@ class ProofZipDownloadTest {
     private final MockHttpServletResponse response = new MockHttpServletResponse();
 
     @Test
-    void nothing_is_sent_of_one_that_fails_as_it_is_written() throws Exception {
+    void nothingIsSentIfWritingTheProofFails() throws Exception {
         doAnswer(call -> {
                     call.getArgument(0, OutputStream.class).write(new byte[100_000]);
                     throw new IllegalStateException("a paper cannot be read");
@@ -37,7 +37,7 @@ class ProofZipDownloadTest {
     }
 
     @Test
-    void a_whole_one_tells_its_length() throws Exception {
+    void completeProofIsSentWithItsContentLength() throws Exception {
         when(proof.file()).thenReturn("hito.zip");
         doAnswer(call -> {
                     call.getArgument(0, OutputStream.class).write(new byte[100_000]);

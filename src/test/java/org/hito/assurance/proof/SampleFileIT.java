@@ -40,7 +40,7 @@ class SampleFileIT {
     Path folder;
 
     @Test
-    void a_sample_is_taken_along_with_its_files_the_same_bytes_each_time() throws Exception {
+    void sampleZipIsReproducibleAndItsVerifierDetectsChanges() throws Exception {
         checkpoints.make();
         byte[] first = Answer.bytes(
                 mvc, 200, get(DRAWN + "dos mil").with(as.visitor("auditor")).locale(Locale.forLanguageTag("es")));
@@ -79,7 +79,7 @@ class SampleFileIT {
     }
 
     @Test
-    void its_page_offers_it_to_auditors() {
+    void sampleProofPageIsOfferedToAuditorsOnly() {
         URI page = URI.create("/audit/sample/proof?seed=ma%C3%ADz%20%26%20caf%C3%A9&from=2020-01-01&to=2199-01-01");
         assertThat(Answer.of(mvc, 200, get(page).with(as.visitor("auditor")).locale(Locale.forLanguageTag("es"))))
                 .contains("Preparar la prueba", "Muestra «maíz &amp; café»", BundledProofFile.PROGRAM.sha256());
@@ -88,7 +88,7 @@ class SampleFileIT {
     }
 
     @Test
-    void only_auditors_take_one_and_a_seed_is_needed() {
+    void sampleDownloadRequiresAnAuditorASeedAndAValidSize() {
         Answer.of(mvc, 403, get(DRAWN + "1").with(as.visitor("director")));
         Answer.of(mvc, 400, get("/api/audit/sample.zip").with(as.person("auditor")));
         Answer.of(mvc, 400, get("/api/audit/sample.zip?size=0&seed=1").with(as.person("auditor")));

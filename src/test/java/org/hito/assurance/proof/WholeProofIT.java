@@ -71,7 +71,7 @@ class WholeProofIT {
     Path folder;
 
     @Test
-    void a_whole_community_fits_and_has_the_checkpoints_that_signed_minutes_print() throws Exception {
+    void communityProofVerifiesAndContainsTheCheckpointsCitedInSignedMinutes() throws Exception {
         String printed = jdbc.queryForObject(
                 "SELECT checkpoint FROM council_minutes WHERE checkpoint IS NOT NULL ORDER BY number LIMIT 1",
                 String.class);
@@ -268,7 +268,7 @@ class WholeProofIT {
     }
 
     @Test
-    void each_initiative_fits_for_its_team() throws Exception {
+    void initiativeProofDownloadedByItsDirectorVerifies() throws Exception {
         for (String id : jdbc.queryForList(
                 "SELECT id::text FROM initiative WHERE demo ORDER BY name LIMIT ?", String.class, Depth.of(1, 3))) {
             fits(proof("director", UUID.fromString(id)));
@@ -276,7 +276,7 @@ class WholeProofIT {
     }
 
     @Test
-    void every_kind_of_decision_has_its_votes_papers_forms_and_models() throws Exception {
+    void proofOfEveryDecisionKindContainsVotesDocumentsFormsAndModels() throws Exception {
         List<Map<String, Object>> decisions = jdbc.queryForList(
                 """
                 SELECT DISTINCT ON (i.kind, i.phase) r.id, i.id AS item, i.kind, i.papers::text, caller.key AS caller,

@@ -132,7 +132,7 @@ class AccessLogTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"999999999", "31/12/999999999", "31 dic 999999999"})
-    void suchAYearIsAnOrdinarySearchTerm(String words) {
+    void outOfRangeYearIsAcceptedAsASearchTerm(String words) {
         Answer.of(mvc, 200, get("/api/audit/search").param("words", words).with(as.person(auditor)));
     }
 

@@ -15,7 +15,7 @@ class AmountSearchPatternTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"42.000.000", "42,000,000", "42 000 000", "42'000.000", "42.000.000,00"})
-    void anAmountIsThatAmount(String typed) {
+    void amountMatchesOnlyTheSameValueInAnyFormat(String typed) {
         Pattern pattern = pattern(typed, ',');
 
         for (String kept : new String[] {
@@ -44,7 +44,7 @@ class AmountSearchPatternTest {
     }
 
     @Test
-    void decimalsAreReadBySignAndLength() {
+    void decimalsAreRecognisedBySeparatorAndDigitCount() {
         assertThat(pattern("31.250,75", ',').matcher("{31250.75}").find()).isTrue();
         assertThat(pattern("31.250,75", ',').matcher("{31250.7}").find()).isFalse();
         assertThat(pattern("12,5", ',').matcher("{3,12.5}").find()).isTrue();
@@ -55,7 +55,7 @@ class AmountSearchPatternTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"42000000", "2027-03-12", "PR-2026-012", "127.0.0.1", "10:30", "4.20.000", "901.901.507-1"})
-    void whatIsNoSuchNumberIsAWord(String typed) {
+    void textThatIsNotAnAmountHasNoPattern(String typed) {
         assertThat(AmountSearchPattern.pattern(typed, ',')).isNull();
     }
 
@@ -70,7 +70,7 @@ class AmountSearchPatternTest {
                 "42 000 000 pesos colombianos",
                 "US$ 42.000.000"
             })
-    void aCurrencyBesideAnAmountIsNotLookedFor(String typed) {
+    void currencyNextToAnAmountIsIgnored(String typed) {
         assertThat(parts(typed)).hasSize(1).allSatisfy(it -> assertThat(it.amount())
                 .isEqualTo(AmountSearchPattern.pattern("42.000.000", ',')));
         assertThat(parts("en pesos"))

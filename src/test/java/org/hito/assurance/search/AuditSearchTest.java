@@ -49,7 +49,7 @@ class AuditSearchTest {
     As as;
 
     @Test
-    void entries_are_found_by_their_sentence_and_by_the_names_that_they_keep_as_ids() {
+    void entriesAreFoundBySummaryTextAndByNamesStoredAsIds() {
         Stage stage = scene.registered();
         // other tests have registered hundreds of initiatives and strangers
         String name = scene.initiative(stage).name().replaceFirst(".* ", "");
@@ -96,7 +96,7 @@ class AuditSearchTest {
 
     /** A rejected request is logged only by its URL, which may identify a round by id or have further path segments. */
     @Test
-    void a_copied_refusal_finds_its_entry() {
+    void copiedSummaryOfAnAccessDenialFindsItsEntry() {
         Stage stage = scene.registered();
         scene.workUntilNothingWaits(stage);
         UUID stranger = scene.person("stranger", null);
@@ -138,7 +138,7 @@ class AuditSearchTest {
     }
 
     @Test
-    void the_fingerprint_of_a_file_finds_the_entry_that_rests_on_it_however_much_of_it_is_typed() {
+    void fileHashOrItsPrefixFindsTheUploadEntry() {
         Stage stage = scene.registered();
         String file = scene.upload(stage);
         UUID auditor = auditor();
@@ -156,7 +156,7 @@ class AuditSearchTest {
     }
 
     @Test
-    void an_amount_finds_itself_alone_however_it_was_written() {
+    void amountInAnyFormatFindsOnlyEntriesWithThatAmount() {
         // an amount that no other test enters
         String digits =
                 String.valueOf(100_000_000 + Math.floorMod(UUID.randomUUID().hashCode(), 900_000_000));
@@ -182,7 +182,7 @@ class AuditSearchTest {
     }
 
     @Test
-    void days_in_the_wrong_order_are_named_wherever_two_are_asked_for() {
+    void reversedDateRangeShowsAnErrorOnSearchAndListPages() {
         UUID auditor = auditor();
         String days = "from=2026-10-02&to=2026-01-02";
         for (String page : List.of(
@@ -215,7 +215,7 @@ class AuditSearchTest {
     }
 
     @Test
-    void a_person_is_asked_for_by_username_or_as_people_type_a_name() {
+    void personFilterAcceptsAUsernameOrPartsOfAName() {
         UUID auditor = auditor();
         String family = "Núñez" + auditor.toString().replaceAll("[^a-f]", "");
         UUID one = named("Beatriz Ochoa " + family);
@@ -265,7 +265,7 @@ class AuditSearchTest {
     }
 
     @Test
-    void signs_alone_find_what_has_them_or_nothing() {
+    void symbolsAloneFindNothingButATermWithSymbolsMatchesLiterally() {
         UUID auditor = auditor();
         UUID person = named("Con <b> dentro");
         for (String signs : List.of("%", "_", "«»", "\"", "% _")) {
@@ -283,7 +283,7 @@ class AuditSearchTest {
     }
 
     @Test
-    void what_auditors_read_take_along_and_check_is_not_what_happened_last() {
+    void recentActivityOmitsAuditorsExportsAndVerifications() {
         UUID auditor = auditor();
         for (int times = 0; times < 5; times++) {
             read(200, auditor, "/audit/search.csv?words=nada-de-esto");
@@ -315,12 +315,12 @@ class AuditSearchTest {
     }
 
     @Test
-    void a_kind_that_does_not_exist_is_refused() {
+    void unknownEntryKindIsRejected() {
         assertThat(read(400, auditor(), "/api/audit/search?kind=nonsense")).contains("council");
     }
 
     @Test
-    void roles_and_seats_are_a_kind_of_their_own() {
+    void roleFilterFindsSeatEntriesAndExportsTheirHolders() {
         Stage stage = scene.registered();
         scene.workUntilNothingWaits(stage);
         UUID body = scene.initiative(stage).body();
@@ -339,7 +339,7 @@ class AuditSearchTest {
     }
 
     @Test
-    void only_entries_that_exist_are_led_to_from_the_one_that_is_read() {
+    void entryPageLinksOnlyToExistingPreviousAndNextEntries() {
         Stage stage = scene.registered();
         String history = "/initiatives/" + stage.initiative() + "/history/";
         List<Integer> all = JsonPath.read(
@@ -356,7 +356,7 @@ class AuditSearchTest {
     }
 
     @Test
-    void own_readings_are_kept_apart_until_they_are_asked_for() {
+    void auditorsReadEntriesAreHiddenUnlessRequested() {
         UUID auditor = auditor();
         String own = "/api/audit/search?person=auditor-" + auditor;
         read(200, auditor, "/api/audit/streams");
@@ -367,7 +367,7 @@ class AuditSearchTest {
     }
 
     @Test
-    void what_is_found_is_taken_along_with_one_column_a_fact() {
+    void resultsAreExportedAsJsonAndAsCsvWithOneColumnPerField() {
         Stage stage = scene.registered();
         scene.workUntilNothingWaits(stage);
         scene.council(stage, Vote.APPROVE);
@@ -387,7 +387,7 @@ class AuditSearchTest {
     }
 
     @Test
-    void the_files_of_a_history_have_what_its_page_shows() {
+    void historyExportsApplyTheFilterOfThePage() {
         Stage stage = scene.registered();
         String history = "/initiatives/" + stage.initiative() + "/history";
 

@@ -38,7 +38,7 @@ class OcelExportIT {
     As as;
 
     @Test
-    void an_initiative_is_followed_from_the_file_alone() {
+    void exportContainsTheLifecycleAndNameOfAnInitiative() {
         Stage stage = scene.registered();
         scene.workUntilNothingWaits(stage);
         scene.council(stage, Vote.APPROVE);
@@ -68,7 +68,7 @@ class OcelExportIT {
     }
 
     @Test
-    void auditors_take_all_histories_and_nobody_else() throws Exception {
+    void onlyAuditorsCanExportAllHistories() throws Exception {
         Stage stage = scene.registered();
         mustKeepTheRules(log(scene.person("auditor", "AUDITOR"), ""));
         mvc.perform(get("/api/audit/events.ocel.json").with(as.person(stage.director())))

@@ -40,7 +40,7 @@ class RefusalsTest {
     As as;
 
     @Test
-    void failed_sign_ins_are_refusals() {
+    void failedSignInIsListedAsAnAccessDenial() {
         people.withPassword("unlucky", "una clave muy larga", Role.DIRECTOR);
         Answer.of(
                 mvc,
@@ -51,7 +51,7 @@ class RefusalsTest {
     }
 
     @Test
-    void an_auditor_who_asks_for_what_does_not_exist_was_refused_nothing() {
+    void missingResourceIsLoggedAsAnAccessDenialExceptForAuditors() {
         UUID auditor = scene.person("auditor", "AUDITOR");
         UUID stranger = scene.person("stranger", "DIRECTOR");
         String nothing = "/api/initiatives/" + UUID.randomUUID();
@@ -66,7 +66,7 @@ class RefusalsTest {
     }
 
     @Test
-    void a_refusal_has_one_reason_and_says_where_it_came_from() {
+    void accessDenialShowsOneReasonAndTheIpAddress() {
         UUID stranger = scene.person("curious", "DIRECTOR");
         Answer.of(mvc, 403, get("/audit").with(as.visitor(stranger)));
         UUID reader = scene.person("reader", "AUDITOR");
@@ -86,7 +86,7 @@ class RefusalsTest {
     }
 
     @Test
-    void a_refused_task_is_called_by_its_step_and_what_it_is_about() {
+    void deniedTaskIsDescribedWithTheNameOfItsInitiative() {
         CreationScene.Stage stage = scene.registered();
         Map<String, Object> task = jdbc.sql(
                         """

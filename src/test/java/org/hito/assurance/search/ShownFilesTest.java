@@ -71,7 +71,7 @@ class ShownFilesTest {
     TransactionTemplate transaction;
 
     @Test
-    void every_page_that_lists_a_file_tells_of_it() {
+    void pageWarnsOnlyAboutTamperedFilesThatItLists() {
         Stage stage = scene.registered();
         String file = scene.upload(stage);
         String initiative = "/initiatives/" + stage.initiative();

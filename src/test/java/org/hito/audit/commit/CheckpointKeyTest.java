@@ -23,7 +23,7 @@ class CheckpointKeyTest {
     Path folder;
 
     @Test
-    void java_accepts_what_is_signed() throws Exception {
+    void jdkVerifiesASignatureOfTheCheckpointKey() throws Exception {
         CheckpointKey key = CheckpointKey.readOrCreate(folder.resolve("keys").resolve("signing.key"));
         Signature java = Signature.getInstance("Ed25519");
         java.initVerify(
@@ -34,7 +34,7 @@ class CheckpointKeyTest {
     }
 
     @Test
-    void what_java_signed_is_accepted_and_nothing_else() throws Exception {
+    void jdkSignatureIsAcceptedAndAnyAlterationIsRejected() throws Exception {
         KeyPair pair = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
         Signature java = Signature.getInstance("Ed25519");
         java.initSign(pair.getPrivate());
@@ -57,7 +57,7 @@ class CheckpointKeyTest {
     }
 
     @Test
-    void what_is_no_key_or_no_signature_is_not_accepted() {
+    void malformedKeyOrSignatureIsRejected() {
         CheckpointKey key = CheckpointKey.readOrCreate(folder.resolve("signing.key"));
         String signature = key.sign(STATEMENT);
 

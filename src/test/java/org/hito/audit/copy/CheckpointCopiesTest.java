@@ -38,7 +38,7 @@ class CheckpointCopiesTest {
     }
 
     @Test
-    void aFolderGetsWhatItLacksAndNeverTheKey() throws IOException {
+    void folderReceivesMissingCheckpointsButNeverTheKey() throws IOException {
         CheckpointCopies copies = new CheckpointCopies(List.of(elsewhere.toString()));
 
         send(copies);
@@ -62,7 +62,7 @@ class CheckpointCopiesTest {
     }
 
     @Test
-    void whatWasChangedHereDoesNotReplaceTheCopy() throws IOException {
+    void locallyChangedCheckpointDoesNotOverwriteItsCopy() throws IOException {
         CheckpointCopies copies = new CheckpointCopies(List.of(elsewhere.toString()));
         send(copies);
 
@@ -73,7 +73,7 @@ class CheckpointCopiesTest {
     }
 
     @Test
-    void anAddressGetsThemInTheirOrderOnceItAnswers() throws IOException {
+    void httpTargetReceivesEveryCheckpoint() throws IOException {
         Map<String, String> taken = new ConcurrentSkipListMap<>();
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/hito/", exchange -> {

@@ -81,7 +81,7 @@ class RecordTypeTest {
     }
 
     @Test
-    void whatDeclaresNoRuleIsForAuditorsOnly() {
+    void eventWithoutAReadRuleIsForAuditorsOnly() {
         RecordTypes types =
                 new RecordTypes(List.of(VISIT, RecordType.withoutTable("other").events("test.without-rule")));
 

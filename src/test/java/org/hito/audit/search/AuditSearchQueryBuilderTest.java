@@ -26,7 +26,7 @@ class AuditSearchQueryBuilderTest {
     /** Of 8,000 entries, the oldest alternately contain the word or refer to the record. */
     @ParameterizedTest
     @CsvSource({"0, 1", "2, 1", "40, 1", "5500, 1", "8000, 1", "0, 300", "2, 300", "5500, 300"})
-    void theNewestAreFound(int having, int ids) {
+    void searchByIdOrTermReturnsTheNewestMatches(int having, int ids) {
         jdbc.sql(
                         """
                         INSERT INTO audit_word (stream, seq, at, event, words, about)
@@ -60,7 +60,7 @@ class AuditSearchQueryBuilderTest {
         "5500, true",
         "8000, true"
     })
-    void whatIsAboutOneOfManyThingsIsFoundByTheirQuery(int having, boolean withWord) {
+    void searchBySubqueryOfIdsReturnsTheNewestMatches(int having, boolean withWord) {
         jdbc.sql(
                         """
                         INSERT INTO audit_word (stream, seq, at, event, words, about)
@@ -85,7 +85,7 @@ class AuditSearchQueryBuilderTest {
     /** The oldest entries alternate between two events of one kind. All newer entries are of another kind. */
     @ParameterizedTest
     @CsvSource({"0, false", "3, false", "300, false", "3, true", "300, true"})
-    void aKindGivesTheNewestOfAllItsEvents(int having, boolean withWord) {
+    void searchByKindReturnsTheNewestMatchesOfAllItsEvents(int having, boolean withWord) {
         jdbc.sql(
                         """
                         INSERT INTO audit_word (stream, seq, at, event, words, about)

@@ -42,7 +42,7 @@ class LargeDataIT {
     Checkpoints checkpoints;
 
     @Test
-    void allThatHangsOnInitiativesIsThereAsManyTimesAndNothingElse() throws Exception {
+    void multipliesInitiativeDataButNotPeopleOrBodies() throws Exception {
         checkpoints.make();
         int initiatives = count("initiative");
         int projects = count("project");

@@ -96,7 +96,7 @@ class PagesOfAnySizeIT {
     }
 
     @Test
-    void noPageAsksForMoreWhereMoreLies() throws Exception {
+    void statementsAndBlocksPerPageDoNotGrowWithTheData() throws Exception {
         String url = environment.getRequiredProperty("spring.datasource.url");
         String name = url.substring(url.lastIndexOf('/') + 1);
         compareOrganisations();

@@ -59,7 +59,7 @@ class RuleVersionTest {
     MovableClock clock;
 
     @Test
-    void a_rule_holds_from_its_day_and_never_changes() {
+    void newRuleVersionTakesEffectOnItsStartDate() {
         Before council = scene.council(3);
         LocalDate today = LocalDate.now(clock.withZone(BOGOTA));
         CouncilRule board = RulePack.COMMERCIAL_CODE_BOARDS.rule();
@@ -74,7 +74,7 @@ class RuleVersionTest {
     }
 
     @Test
-    void a_newer_version_overtakes_one_that_was_planned() {
+    void newerRuleVersionOverridesAScheduledOne() {
         Before council = scene.council(3);
         LocalDate today = LocalDate.now(clock.withZone(BOGOTA));
         CouncilRule strict = new CouncilRule("simple", Share.of("3/4"), Share.HALF, false, 2);
@@ -87,7 +87,7 @@ class RuleVersionTest {
     }
 
     @Test
-    void the_same_rule_again_makes_no_version_and_a_past_day_none_either() {
+    void unchangedRuleAddsNoVersionAndAPastStartDateIsRejected() {
         Before council = scene.council(3);
         LocalDate today = LocalDate.now(clock.withZone(BOGOTA));
         scene.run(council.admin(), () -> councils.changeRule(council.body(), CouncilRule.SIMPLE));
@@ -103,7 +103,7 @@ class RuleVersionTest {
     }
 
     @Test
-    void a_round_freezes_the_version_that_held_when_it_opened() {
+    void roundKeepsTheRuleVersionInForceWhenItOpened() {
         Before council = scene.council(3);
         scene.run(council.admin(), () -> councils.changeRule(council.body(), Rules.withSubstitutes()));
         assertThat(scene.last(council).ruleVersion()).isEqualTo(1);
@@ -136,7 +136,7 @@ class RuleVersionTest {
     }
 
     @Test
-    void a_decision_is_put_to_the_vote_again_by_a_new_one_that_supersedes_it() {
+    void reopeningADecisionCreatesAMatterThatSupersedesIt() {
         Before council = scene.council(3);
         UUID item = scene.strategic(council, "Sede de la feria " + UUID.randomUUID());
         UUID first = scene.last(item).id();
@@ -166,7 +166,7 @@ class RuleVersionTest {
     }
 
     @Test
-    void an_initiative_names_a_council_of_its_own_between_rounds_and_one_advisory_council() {
+    void initiativeGetsItsOwnCouncilOnlyBetweenRoundsAndOnlyOneAdvisoryCouncil() {
         Before council = scene.council(1);
         assertThatThrownBy(() -> body(council, BodyKind.PROMOTER_COUNCIL)).isInstanceOf(StateConflict.class);
         scene.vote(council, 0, Vote.APPROVE);

@@ -82,7 +82,7 @@ class SubstituteTest {
     }
 
     @Test
-    void nobody_is_seated_on_a_day_that_another_tenure_covers() {
+    void tenureCannotStartBeforeThatOfTheCurrentHolder() {
         Before council = scene.council(3);
         UUID seat = council.seats().get(1);
         UUID next = scene.person("siguiente", null);
@@ -118,7 +118,7 @@ class SubstituteTest {
     }
 
     @Test
-    void whoever_of_the_two_votes_first_is_the_only_one_who_votes() {
+    void onlyTheFirstOfHolderAndSubstituteToVoteMayVote() {
         Before council = scene.council(5, Rules.withSubstitutes(), List.of());
         UUID first = substitute(council, 1);
         UUID second = substitute(council, 2);
@@ -133,7 +133,7 @@ class SubstituteTest {
     }
 
     @Test
-    void a_substitute_neither_recuses_nor_chairs_and_reads_no_papers_once_the_holder_is_recused() {
+    void substituteCannotRecuseOrChairAndLosesAccessWhenTheHolderIsRecused() {
         Before council = scene.council(4, Rules.withSubstitutes(), List.of());
         UUID ofChair = substitute(council, 0);
         UUID ofMember = substitute(council, 1);
@@ -162,7 +162,7 @@ class SubstituteTest {
     }
 
     @Test
-    void a_substitution_ends_by_its_day_or_by_hand() {
+    void substitutionEndsOnItsEndDateOrManually() {
         Before council = scene.council(3, Rules.withSubstitutes(), List.of());
         UUID seat = council.seats().get(1);
         UUID past = scene.person("past", null);
@@ -179,7 +179,7 @@ class SubstituteTest {
     }
 
     @Test
-    void the_simple_rule_and_an_advisory_council_take_none() {
+    void simpleRuleAndAdvisoryCouncilAllowNoSubstitutes() {
         Before council = scene.council(3);
         UUID person = scene.person("suplente", null);
         assertThatThrownBy(() -> scene.run(
@@ -210,7 +210,7 @@ class SubstituteTest {
     }
 
     @Test
-    void nobody_sits_twice_and_only_holder_and_administrator_name_substitutes() {
+    void nobodyOccupiesTwoSeatsAndOnlyHolderOrAdministratorAppointsASubstitute() {
         Before council = scene.council(3, Rules.withSubstitutes(), List.of());
         UUID seat = council.seats().get(1);
         UUID holder = council.members().get(2);
@@ -244,7 +244,7 @@ class SubstituteTest {
     }
 
     @Test
-    void a_submitter_stands_in_for_nobody() {
+    void submitterCannotVoteAsASubstitute() {
         Before council = scene.council(3, Rules.withSubstitutes(), List.of());
         scene.run(
                 council.admin(),
@@ -259,7 +259,7 @@ class SubstituteTest {
     }
 
     @Test
-    void a_round_does_not_exist_for_a_former_substitute_of_another_body() {
+    void roundIsNotFoundForASubstituteOfAnotherBody() {
         Before council = scene.council(3, Rules.withSubstitutes(), List.of());
         Before other = scene.council(3, Rules.withSubstitutes(), List.of());
         UUID substitute = substitute(other, 1);

@@ -101,7 +101,7 @@ class ConditionLifeTest {
     Tokens tokens;
 
     @Test
-    void its_owner_shows_how_it_was_met_and_another_person_verifies_it() {
+    void ownerSubmitsEvidenceAndAnotherPersonVerifiesIt() {
         Before council = approved();
         TrackedCondition set = only(council);
         assertThat(set.status()).isEqualTo(ConditionStatus.OPEN);
@@ -133,7 +133,7 @@ class ConditionLifeTest {
     }
 
     @Test
-    void whoever_showed_the_evidence_does_not_verify_it() {
+    void submitterOfTheEvidenceCannotVerifyIt() {
         Before council = approved();
         meet(council);
         sql(
@@ -146,7 +146,7 @@ class ConditionLifeTest {
     }
 
     @Test
-    void time_reminds_the_owner_and_then_lets_it_lapse() {
+    void timersRemindTheOwnerAndThenLapseTheCondition() {
         Before council = approved();
         TrackedCondition set = only(council);
         assertThat(timer(set, "BoundaryEvent_DueDatePassed")).isEqualTo(Instant.parse("2031-05-02T05:00:00Z"));
@@ -171,7 +171,7 @@ class ConditionLifeTest {
     }
 
     @Test
-    void the_chair_alone_extends_and_waives_with_grounds_where_the_rule_says_so() {
+    void onlyTheChairExtendsAndWaivesWithAReasonIfTheRuleAllowsIt() {
         Before council = approved(Rules.conditionsBy(WaivedBy.CHAIR));
         String path = "/api/conditions/" + only(council).id();
         String extended = "{\"until\":\"2031-06-02\",\"grounds\":\"La notaría tarda\"}";
@@ -205,7 +205,7 @@ class ConditionLifeTest {
     }
 
     @Test
-    void by_default_the_body_waives_by_a_vote_and_the_chair_gives_time_once() {
+    void byDefaultAWaiverNeedsAVoteAndTheChairMayExtendOnce() {
         Before council = approved();
         String path = "/api/conditions/" + only(council).id();
         String waiver = "{\"grounds\":\"La ley ya no lo pide\"}";
@@ -235,7 +235,7 @@ class ConditionLifeTest {
     }
 
     @Test
-    void nothing_is_offered_that_would_be_refused_while_the_initiative_is_on_hold() {
+    void noActionIsOfferedOrAcceptedWhileTheInitiativeIsOnHold() {
         Before council = approved();
         String path = "/api/conditions/" + only(council).id();
         assertThat(body(council.chair(), get(path), null)).contains("\"may\":[\"extend\",\"ask\"]");
@@ -302,7 +302,7 @@ class ConditionLifeTest {
     }
 
     @Test
-    void a_chair_does_not_waive_what_is_the_chairs_own_to_meet() {
+    void chairCannotWaiveTheirOwnCondition() {
         Before council = approved();
         sql(
                 "UPDATE council_condition SET owner = ? WHERE id = ?",
@@ -316,7 +316,7 @@ class ConditionLifeTest {
     }
 
     @Test
-    void lists_are_of_an_initiative_or_a_body_and_only_of_what_the_reader_sees() {
+    void listFiltersByInitiativeOrBodyAndShowsOnlyVisibleConditions() {
         Before council = approved();
         approved();
         String ofInitiative = "/api/conditions?initiative=" + council.initiative();
@@ -341,7 +341,7 @@ class ConditionLifeTest {
     }
 
     @Test
-    void is_reminded_of_again_after_its_date_is_extended() {
+    void reminderIsSentAgainAfterTheDueDateIsExtended() {
         Before council = approved();
         TrackedCondition set = only(council);
         clock.moveTo(Instant.parse("2031-04-24T05:00:01Z"));
@@ -362,7 +362,7 @@ class ConditionLifeTest {
     }
 
     @Test
-    void rests_on_hold_gets_its_time_back_and_goes_with_its_initiative() {
+    void conditionIsPausedExtendedAndDroppedAsItsInitiativeChangesStatus() {
         Before council = approved();
         TrackedCondition set = only(council);
 

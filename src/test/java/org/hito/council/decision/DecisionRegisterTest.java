@@ -83,7 +83,7 @@ class DecisionRegisterTest {
     As as;
 
     @Test
-    void shows_each_reader_the_decisions_whose_round_that_reader_may_open_and_no_others() {
+    void listsOnlyDecisionsWhoseRoundTheUserMayOpen() {
         Before one = decided(3, Vote.APPROVE);
         Before other = decided(3, Vote.REJECT);
         strategic(one, "Sede de la feria");
@@ -109,7 +109,7 @@ class DecisionRegisterTest {
     }
 
     @Test
-    void finds_by_body_initiative_outcome_day_and_words() {
+    void filtersByBodyInitiativeOutcomeDateAndSearchTerms() {
         Before council = decided(3, Vote.APPROVE);
         UUID strategic = strategic(council, "Ámbito de la Feria_100%");
         UUID milestone = decision(council);
@@ -131,7 +131,7 @@ class DecisionRegisterTest {
     }
 
     @Test
-    void says_plainly_what_it_does_not_know() {
+    void invalidParametersAreRejectedAndUnknownIdsFindNothing() {
         UUID chair = decided(3, Vote.APPROVE).chair();
 
         assertThat(ids(chair, "?body=nothing")).isEmpty();
@@ -150,7 +150,7 @@ class DecisionRegisterTest {
     }
 
     @Test
-    void goes_on_by_key() {
+    void paginatesByCursor() {
         Before council = decided(3, Vote.APPROVE);
         List<UUID> all = new ArrayList<>(List.of(decision(council)));
         for (int i = 0; i < 4; i++) {
@@ -169,7 +169,7 @@ class DecisionRegisterTest {
     }
 
     @Test
-    void keeps_a_decision_and_the_one_that_took_its_place_and_leads_from_each_to_the_other() {
+    void supersededDecisionAndItsReplacementAreListedAndLinked() {
         Before council = decided(3, Vote.APPROVE);
         UUID older = strategic(council, "Sede de la feria");
 
@@ -194,7 +194,7 @@ class DecisionRegisterTest {
     }
 
     @Test
-    void the_day_of_review_is_told_once_to_chair_and_director_and_another_day_again() {
+    void chairAndDirectorAreNotifiedOncePerReviewDate() {
         Before council = decided(3, Vote.APPROVE);
         UUID decision = scene.last(council).id();
         LocalDate day = today().plusDays(30);
@@ -221,7 +221,7 @@ class DecisionRegisterTest {
     }
 
     @Test
-    void a_review_of_today_is_told_today_without_waiting_for_the_clock() {
+    void reviewPlannedForTodayNotifiesImmediately() {
         Before council = decided(3, Vote.APPROVE);
         UUID decision = scene.last(council).id();
 
@@ -239,7 +239,7 @@ class DecisionRegisterTest {
     }
 
     @Test
-    void a_decision_that_another_took_the_place_of_is_not_told() {
+    void supersededDecisionSendsNoReviewReminder() {
         Before council = scene.council(1);
         UUID decision = strategic(council, "Sede de la feria");
         review(200, council.chair(), decision, today().plusDays(1).toString(), "Al mes");
@@ -261,7 +261,7 @@ class DecisionRegisterTest {
     }
 
     @Test
-    void a_day_of_review_is_planned_with_grounds_found_when_it_comes_and_closed() {
+    void reviewIsPlannedWithAReasonListedWhenDueAndClosed() {
         Before council = decided(3, Vote.APPROVE);
         UUID decision = decision(council);
         LocalDate day = today().plusDays(30);
@@ -297,7 +297,7 @@ class DecisionRegisterTest {
     }
 
     @Test
-    void a_recused_member_finds_the_decision_but_nothing_of_its_papers() {
+    void recusedMemberFindsTheDecisionButCannotSearchItsDocuments() {
         Before council = scene.council(4);
         UUID recused = council.members().get(3);
         scene.run(recused, () -> councils.recuse(scene.last(council).id(), "Mi empresa se beneficia"));
@@ -315,7 +315,7 @@ class DecisionRegisterTest {
     }
 
     @Test
-    void a_file_holds_what_its_reader_sees_takes_no_formula_and_is_on_record() throws Exception {
+    void exportHasOnlyVisibleDecisionsEscapesFormulasAndIsAudited() throws Exception {
         Before council = decided(3, Vote.APPROVE);
         UUID strategic = strategic(council, "=1+1 \"Feria\", sede");
         UUID foreign = decision(decided(3, Vote.REJECT));
@@ -347,7 +347,7 @@ class DecisionRegisterTest {
     }
 
     @Test
-    void the_record_of_each_member_adds_up_and_is_for_chair_and_auditor_only() {
+    void votingRecordsAddUpAndAreVisibleOnlyToChairAndAuditor() {
         Before council = scene.council(5, Rules.withSubstitutes(), List.of());
         List<UUID> members = council.members();
         UUID substitute = scene.person("substitute", null);
@@ -400,7 +400,7 @@ class DecisionRegisterTest {
     }
 
     @Test
-    void says_that_it_is_counting_where_a_body_has_had_hundreds_of_matters() {
+    void votingRecordsLoadWithAProgressBarForABodyWithHundredsOfMatters() {
         Before council = decided(3, Vote.APPROVE);
         String path = "/bodies/" + council.body() + "/members";
         // these copies have no audit entries, so other tests must not see them

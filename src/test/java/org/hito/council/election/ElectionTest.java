@@ -57,7 +57,7 @@ class ElectionTest {
     MovableClock clock;
 
     @Test
-    void whoever_a_session_elects_chairs_from_the_day_named() {
+    void chairElectedInASessionTakesOfficeOnTheGivenDate() {
         Before council = scene.council(5);
         UUID secretary = scene.secretary(council);
         UUID elected = council.members().get(2);
@@ -111,7 +111,7 @@ class ElectionTest {
     }
 
     @Test
-    void minutes_of_a_secret_election_quote_what_its_page_said() {
+    void minutesOfASecretElectionShowTheResultButNoRunningCount() {
         Before council = scene.council(5, Rules.secretBallot(), List.of());
         UUID secretary = scene.secretary(council);
         String asked = CHAIR.formatted(
@@ -150,7 +150,7 @@ class ElectionTest {
     }
 
     @Test
-    void a_written_vote_chooses_several_where_the_rule_allows_it() {
+    void writtenVoteElectsSeveralOptionsIfTheRuleAllowsIt() {
         Before strict = scene.council(3);
         String asked = PLACES.formatted("Rionegro");
         client.refused(422, scene.secretary(strict), post("/api/bodies/" + strict.body() + "/choices"), asked);
@@ -183,7 +183,7 @@ class ElectionTest {
     }
 
     @Test
-    void after_a_tie_the_choice_waits_for_the_next_agenda() {
+    void tiedElectionIsProposedForTheNextAgenda() {
         Before council = scene.council(4);
         UUID secretary = scene.secretary(council);
         String asked = CHAIR.formatted(
@@ -220,7 +220,7 @@ class ElectionTest {
     }
 
     @Test
-    void several_places_are_chosen_by_hand_too() {
+    void showOfHandsCanElectSeveralOptions() {
         Before council = scene.council(3);
         UUID secretary = scene.secretary(council);
         String asked = PLACES.formatted("Rionegro").replace("WRITING", "SESSION");

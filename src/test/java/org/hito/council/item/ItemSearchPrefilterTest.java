@@ -60,7 +60,7 @@ class ItemSearchPrefilterTest {
         "agua turismo, 0, 2",
         "medir agua feria turismo, 0, 1"
     })
-    void words_that_many_have_may_be_together_in_few(String typed, Integer called, Integer saying) {
+    void candidatesAreListedOnlyWhenFewMattersMatchAllTerms(String typed, Integer called, Integer saying) {
         assertThat(counted(items.byTitle(typed))).isEqualTo(called);
         assertThat(counted(items.byFullText(typed))).isEqualTo(saying);
     }
@@ -68,7 +68,7 @@ class ItemSearchPrefilterTest {
     /** The first plan is about tourism, and mentions energy only in its condition. */
     @ParameterizedTest
     @CsvSource({"plan, 2000, 2000", "energía plan, 1000, 1001", "an, 2000, 2000", "'', 2000, 2000"})
-    void of_many_those_are_left_that_have_the_longest_word(String typed, int called, int saying) {
+    void manyCandidatesAreFilteredByTheLongestTerm(String typed, int called, int saying) {
         assertThat(fitting(items.byTitle(typed))).isEqualTo(called);
         assertThat(fitting(items.byFullText(typed))).isEqualTo(saying);
     }

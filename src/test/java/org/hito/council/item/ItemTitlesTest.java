@@ -25,7 +25,7 @@ class ItemTitlesTest {
     }
 
     @Test
-    void composedTitleIsSaidInTheLanguageOfTheReaderWithTheNameAsItIs() {
+    void generatedTitleIsTranslatedExceptForTheName() {
         LocaleContextHolder.setLocale(Locale.ENGLISH);
         assertThat(titles.say("M2, estrategia validada: Café y cacao"))
                 .isEqualTo("M2, strategy validated: Café y cacao");
@@ -55,7 +55,7 @@ class ItemTitlesTest {
     }
 
     @Test
-    void aWordLeadsToWhatTheRecordHasInAnotherLanguage() {
+    void searchTermExpandsToTheStoredTitlesOfBothLanguages() {
         assertThat(titles.storedVariants("mobilised", Locale.ENGLISH))
                 .containsExactly("M1, actores movilizados", "M1, actors mobilised");
         assertThat(titles.storedVariants("proyecto", SPANISH)).containsExactly("G2, proyecto", "G2, project");
@@ -63,14 +63,14 @@ class ItemTitlesTest {
     }
 
     @Test
-    void whatPeopleWroteStaysAsItIs() {
+    void userWrittenTitleIsNotTranslated() {
         LocaleContextHolder.setLocale(Locale.ENGLISH);
 
         assertThat(titles.say("Plan de formación de la región")).isEqualTo("Plan de formación de la región");
     }
 
     @Test
-    void namesOfPapersKeepTheirNumbersInTheOrderOfTheOtherLanguage() {
+    void translatedDocumentNamesKeepTheirNumbersInTheTargetWordOrder() {
         ItemTitles papers = new ItemTitles(List.of(new TitleTemplates() {
             @Override
             public List<String> prefixes(Locale language) {
@@ -91,7 +91,7 @@ class ItemTitlesTest {
     }
 
     @Test
-    void linesOfATextAreSaidInTheLanguageOfTheReaderAroundWhatPeopleWrote() {
+    void generatedLinesAreTranslatedAndUserWrittenLinesAreNot() {
         StaticMessageSource messages = new StaticMessageSource();
         messages.addMessage("done", SPANISH, "Acciones terminadas: {0} de {1}.");
         messages.addMessage("done", Locale.ENGLISH, "Of {1} actions {0} are finished.");

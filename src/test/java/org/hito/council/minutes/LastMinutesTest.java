@@ -68,7 +68,7 @@ class LastMinutesTest {
     }
 
     @Test
-    void carried_without_objection_they_are_approved_as_they_were_read_and_wait_for_signatures() {
+    void minutesApprovedWithoutObjectionAreUnchangedAndAwaitSignatures() {
         String session = convened();
         assertThat(JsonPath.<List<String>>read(client.ok(secretary, get(session), null), "$.agenda[*].title"))
                 .containsExactly(POINT, MILESTONE);
@@ -89,7 +89,7 @@ class LastMinutesTest {
     }
 
     @Test
-    void returned_they_go_back_with_what_was_said_and_can_come_again() {
+    void returnedMinutesBecomeADraftWithCommentsAndAreProposedAgain() {
         String session = convened();
         String round = opened(session);
         for (UUID member : council.members().subList(0, 2)) {
@@ -112,7 +112,7 @@ class LastMinutesTest {
     }
 
     @Test
-    void comments_end_and_are_attended_to_before_the_vote_which_approves_or_returns() {
+    void voteOpensOnlyAfterCommentsAreResolvedAndCanOnlyApproveOrReturn() {
         String session = convened();
         LocalDate held = calendar.dayOf(client.planned(session, secretary));
         share(held.plusDays(3));
@@ -168,7 +168,7 @@ class LastMinutesTest {
     }
 
     @Test
-    void what_no_session_came_to_waits_and_whoever_presided_may_be_faster() {
+    void minutesOfACancelledAgendaAreProposedAgainUntilTheChairApprovesThem() {
         String session = convened();
         client.ok(secretary, post(session + "/cancel"), "{\"grounds\":\"La sala no está libre\"}");
         assertThat(form()).containsOnlyOnce(POINT);

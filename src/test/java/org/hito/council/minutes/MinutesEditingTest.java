@@ -104,7 +104,7 @@ class MinutesEditingTest {
     }
 
     @Test
-    void words_stand_as_typed_in_both_languages_around_a_record_that_stays() throws Exception {
+    void editedTextAppearsVerbatimInBothLanguagesAndTheFactsAreUnchanged() throws Exception {
         Minutes drafted = minutes();
         word(council.secretary(), 1, null, "Movilizar la moda de Antioquia", "Ana expuso el plan.\nSe pidió un mapa.");
         word(council.chair(), 0, null, "Además se trató", "Se agradeció a {la sede}.");
@@ -133,7 +133,7 @@ class MinutesEditingTest {
     }
 
     @Test
-    void two_who_write_at_once_lose_nothing() throws Exception {
+    void concurrentEditsConflictWithoutLosingEitherText() throws Exception {
         String page = "/minutes/" + id + "/points/1";
         String topic = topic(page(200, council.secretary(), get(page)));
         mvc.perform(post("/forms/word-point/draft")
@@ -156,7 +156,7 @@ class MinutesEditingTest {
     }
 
     @Test
-    void members_comment_until_a_day_and_the_approval_waits_for_it() throws Exception {
+    void membersCommentUntilADeadlineThatBlocksApproval() throws Exception {
         UUID member = council.members().get(2);
         String comment = "{\"text\":\"Falta el plazo del mapa.\"}";
         api(409, member, post(path() + "/points/1/comments"), comment);
@@ -189,7 +189,7 @@ class MinutesEditingTest {
     }
 
     @Test
-    void what_was_agreed_stands_in_the_minutes_and_is_a_task_until_the_next_agenda() throws Exception {
+    void actionItemsAppearInTheMinutesAsTasksAndOnTheNextAgenda() throws Exception {
         UUID member = council.members().get(3);
         String due = calendar.today().plusDays(9).toString();
         Map<String, String> ofMember = Map.of(
@@ -231,7 +231,7 @@ class MinutesEditingTest {
     }
 
     @Test
-    void a_vote_in_writing_has_minutes_for_its_chair_and_a_secretary_whom_the_chair_names() throws Exception {
+    void chairCreatesMinutesForAWrittenVoteAndAppointsTheirSecretary() throws Exception {
         String waiting = api(200, council.chair(), get("/api/minutes/votes"), null);
         String vote = JsonPath.<List<String>>read(waiting, "$.items[*].round").get(0);
         api(403, council.members().get(1), post("/api/minutes/votes/" + vote), null);
@@ -270,7 +270,7 @@ class MinutesEditingTest {
     }
 
     @Test
-    void members_read_the_draft_and_word_nothing() throws Exception {
+    void membersCanReadTheDraftButNotEditIt() throws Exception {
         UUID member = council.members().get(2);
         assertThat(JsonPath.<List<?>>read(api(200, member, get(path() + "/draft"), null), "$.may"))
                 .isEmpty();

@@ -70,7 +70,7 @@ class MinutesMayTest {
 
     @ParameterizedTest
     @EnumSource
-    void what_may_names_succeeds_and_all_else_is_refused(State state) {
+    void offeredActionsSucceedAndAllOthersAreRejected(State state) {
         Council council = scene.council();
         UUID id = scene.held(council);
         if (state != State.DRAFT) {

@@ -83,7 +83,7 @@ class MinutesOfSessionTest {
     UUID session;
 
     @Test
-    void one_approved_with_two_conditions_one_returned_one_without_a_quorum() throws IOException {
+    void minutesRecordAConditionalApprovalAReturnAndAMissingQuorum() throws IOException {
         clock.moveTo(CONVENED);
         council = scene.council(RulePack.COMMERCIAL_CODE_BOARDS.rule());
         UUID substitute = scene.person("Suplente Gómez", null);

@@ -67,7 +67,7 @@ class MinutesTest {
     TransactionTemplate transaction;
 
     @Test
-    void the_paper_says_what_is_on_record() throws IOException {
+    void pdfContainsTheRecordedFactsOfTheSession() throws IOException {
         Council council = scene.council();
         Minutes minutes = told(council);
 
@@ -136,7 +136,7 @@ class MinutesTest {
     }
 
     @Test
-    void the_english_copy_has_the_parts_of_the_record() throws IOException {
+    void englishPdfIsCompleteAndHasAsManySectionsAsTheSpanish() throws IOException {
         Minutes minutes = told(scene.council());
 
         String read = MinutesPdfText.text(paper.of(minutes, "en"))
@@ -149,7 +149,7 @@ class MinutesTest {
     }
 
     @Test
-    void two_sign_and_nothing_changes_any_more() throws IOException {
+    void minutesAreImmutableAfterBothSignatures() throws IOException {
         Council council = scene.council();
         UUID id = scene.held(council);
         community.run(council.chair(), () -> runner.run(ApproveMinutes.class, Target.of(id)));
@@ -222,7 +222,7 @@ class MinutesTest {
     }
 
     @Test
-    void approved_minutes_never_change_their_words() {
+    void databaseRejectsChangesToTheTextOfApprovedMinutes() {
         Council council = scene.council();
         UUID id = scene.held(council);
         community.run(council.chair(), () -> runner.run(ApproveMinutes.class, Target.of(id)));
@@ -234,7 +234,7 @@ class MinutesTest {
     }
 
     @Test
-    void only_whoever_presided_approves_and_only_the_two_sign() {
+    void onlyTheChairApprovesAndOnlyChairAndSecretarySign() {
         Council council = scene.council();
         UUID id = scene.held(council);
         assertThatThrownBy(
@@ -273,7 +273,7 @@ class MinutesTest {
     }
 
     @Test
-    void a_wrong_password_signs_nothing_is_on_record_and_is_throttled() {
+    void signingWithAWrongPasswordIsRejectedAuditedAndThrottled() {
         Council council = scene.council();
         UUID id = scene.held(council);
         community.run(council.chair(), () -> runner.run(ApproveMinutes.class, Target.of(id)));
@@ -343,7 +343,7 @@ class MinutesTest {
     }
 
     @Test
-    void strangers_find_nothing_and_a_recused_member_reads_the_record_of_the_body() {
+    void minutesAreHiddenFromOutsidersButVisibleToARecusedMember() {
         Council council = scene.council();
         UUID id = told(council).id();
         UUID stranger = community.person("stranger", "SECRETARY");
@@ -365,7 +365,7 @@ class MinutesTest {
     }
 
     @RepeatedTest(3)
-    void two_sessions_that_close_at_once_take_one_number_after_the_other() throws Exception {
+    void concurrentlyClosedSessionsGetConsecutiveMinutesNumbers() throws Exception {
         Council council = scene.council();
         scene.held(council);
         List<Session> sessions = List.of(scene.session(council, List.of()), scene.session(council, List.of()));

@@ -46,7 +46,7 @@ class MinutesWebTest {
     JdbcClient jdbc;
 
     @Test
-    void minutes_are_approved_signed_and_corrected_by_the_interface() throws Exception {
+    void minutesAreApprovedSignedAndCorrectedThroughTheApi() throws Exception {
         Council council = scene.council();
         String path = "/api/minutes/" + scene.held(council);
         String draft = json(200, council.chair(), get(path), null);
@@ -83,7 +83,7 @@ class MinutesWebTest {
     }
 
     @Test
-    void the_list_pages_by_key_and_knows_only_what_its_reader_sees() throws Exception {
+    void listPaginatesByCursorAndShowsOnlyVisibleMinutes() throws Exception {
         Council council = scene.council();
         scene.held(council);
         scene.held(council);
@@ -103,7 +103,7 @@ class MinutesWebTest {
     }
 
     @Test
-    void the_paper_comes_in_the_language_that_was_asked_for_and_to_nobody_else() throws Exception {
+    void pdfIsServedInTheRequestedLanguageAndHiddenFromOutsiders() throws Exception {
         Council council = scene.council();
         UUID id = scene.held(council);
         MockHttpServletResponse paper = answer(council.chair(), get("/api/minutes/" + id + "/pdf"), null);
@@ -124,7 +124,7 @@ class MinutesWebTest {
     }
 
     @Test
-    void what_an_auditor_reads_is_on_record() throws Exception {
+    void readingByAnAuditorIsAudited() throws Exception {
         UUID id = scene.held(scene.council());
         UUID auditor = community.person("auditor", "AUDITOR");
         json(200, auditor, get("/api/minutes/" + id), null);
@@ -138,7 +138,7 @@ class MinutesWebTest {
     }
 
     @Test
-    void the_page_has_the_words_of_the_paper_and_asks_again_after_a_wrong_password() throws Exception {
+    void pageShowsTheMinutesAndAllowsARetryAfterAWrongPassword() throws Exception {
         Council council = scene.council();
         UUID id = scene.held(council);
         String page = "/minutes/" + id;

@@ -71,7 +71,7 @@ class RecordInMinutesTest {
     String session;
 
     @Test
-    void people_come_and_go_and_vote_in_their_own_ways() throws IOException {
+    void minutesRecordAttendanceChangesAndHowEachVoteWasCast() throws IOException {
         council(Rules.withSubstitutes());
         Before second = scene.beside(council);
         session = client.convened(secretary, council.body());
@@ -140,7 +140,7 @@ class RecordInMinutesTest {
     }
 
     @Test
-    void a_secret_vote_names_who_voted_and_joins_no_grounds_with_a_vote() throws IOException {
+    void secretVoteListsVotersButDoesNotLinkReasonsToVotes() throws IOException {
         council(Rules.secretWithSubstitutes());
         session = client.convened(secretary, council.body());
         client.ok(secretary, post(session + "/agenda"), "{\"points\":[{\"number\":1,\"secret\":true}]}");

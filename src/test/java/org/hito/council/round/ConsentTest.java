@@ -50,7 +50,7 @@ class ConsentTest {
     As as;
 
     @Test
-    void silence_of_those_who_are_there_approves_once_time_is_up() {
+    void matterIsApprovedIfNobodyPresentObjectsInTime() {
         Before council = scene.council(5);
         String round = voting(council, scene.secretary(council), "0", "1", "2", "3");
         client.refused(403, council.members().get(1), post(round + "/consent"), null);
@@ -78,7 +78,7 @@ class ConsentTest {
     }
 
     @Test
-    void one_objection_brings_the_ordinary_vote() {
+    void oneObjectionForcesAnOrdinaryVote() {
         Before council = scene.council(5);
         String round = voting(council, scene.secretary(council), "0", "1", "2", "3", "4");
         UUID member = council.members().get(3);

@@ -38,7 +38,7 @@ class FormerMemberTest {
     CommunityCalendar calendar;
 
     @Test
-    void the_sessions_of_the_tenure_stay_open_and_later_ones_stay_closed() {
+    void formerMemberCanReadSessionsOfTheirTenureButNotLaterOnes() {
         Before council = scene.council(4);
         UUID secretary = scene.secretary(council);
         UUID attended = council.members().get(1);

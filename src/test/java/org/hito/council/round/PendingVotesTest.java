@@ -24,7 +24,7 @@ class PendingVotesTest {
     JdbcClient jdbc;
 
     @Test
-    void followsTheRound() {
+    void pendingVotesAreUpdatedWhenBallotsAreCastAndTheRoundCloses() {
         Before council = scene.council(3);
         UUID round = scene.last(council).id();
         UUID member = council.members().get(1);

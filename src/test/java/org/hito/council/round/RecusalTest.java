@@ -53,7 +53,7 @@ class RecusalTest {
     RoundAccess access;
 
     @Test
-    void a_claim_alone_changes_nothing_and_a_dismissed_one_stays_on_record() {
+    void pendingClaimDoesNotBlockVotingAndADismissedClaimIsRecorded() {
         Before council = scene.council(5);
         UUID claim = claim(council, 1, 2);
         assertThat(seat(council, 2).mayVote()).isTrue();
@@ -67,7 +67,7 @@ class RecusalTest {
     }
 
     @Test
-    void an_upheld_claim_takes_the_seat_out_withdraws_its_ballot_and_closes_the_papers() {
+    void upheldClaimRecusesTheSeatWithdrawsItsBallotAndBlocksDocuments() {
         Before council = scene.council(4);
         scene.vote(council, 0, Vote.APPROVE);
         scene.vote(council, 1, Vote.APPROVE);
@@ -88,7 +88,7 @@ class RecusalTest {
     }
 
     @Test
-    void an_upheld_claim_before_voting_takes_the_task_and_holds_in_the_next_round() {
+    void claimUpheldBeforeVotingRemovesTheTaskAndAppliesToTheNextRound() {
         Before council = scene.council(4);
         rule(council, 0, claim(council, 1, 3), true);
         assertThat(scene.openTasks(council)).isEqualTo(3);
@@ -99,7 +99,7 @@ class RecusalTest {
     }
 
     @Test
-    void who_claimed_ruled_and_left_is_compared_with_the_history() {
+    void claimsAndRecusalsAreComparedWithTheAuditLog() {
         Before council = scene.council(5);
         UUID round = scene.last(council).id();
         rule(council, 0, claim(council, 1, 2), true);
@@ -127,7 +127,7 @@ class RecusalTest {
     }
 
     @Test
-    void only_the_chair_rules_and_the_next_seat_where_the_chair_claims_or_is_concerned() {
+    void chairRulesOnClaimsAndTheNextSeatRulesIfTheChairIsInvolved() {
         Before council = scene.council(5);
         UUID aboutMember = claim(council, 1, 2);
         for (int other : List.of(1, 2, 3, 4)) {
@@ -144,7 +144,7 @@ class RecusalTest {
     }
 
     @Test
-    void claims_are_made_by_members_about_others_who_vote_once_at_a_time() {
+    void onlyVotingMembersClaimAgainstOtherVotersOneClaimAtATime() {
         Before council = scene.council(4);
         UUID round = scene.last(council).id();
         UUID seat = council.seats().get(2);
@@ -168,7 +168,7 @@ class RecusalTest {
     }
 
     @Test
-    void the_papers_stay_closed_when_another_milestone_is_submitted() {
+    void documentsOfTheRecusedMatterStayBlockedAfterALaterSubmission() {
         Before council = scene.council(4);
         UUID member = council.members().get(2);
         rule(council, 0, claim(council, 1, 2), true);
@@ -188,13 +188,13 @@ class RecusalTest {
     }
 
     @Test
-    void in_a_body_of_two_nobody_is_left_who_could_rule() {
+    void claimIsRejectedInABodyOfTwo() {
         Before council = scene.council(2);
         assertThatThrownBy(() -> claim(council, 0, 1)).isInstanceOf(StateConflict.class);
     }
 
     @Test
-    void one_who_declared_while_a_claim_was_pending_is_recused_once() {
+    void pendingClaimCannotBeUpheldAfterTheMemberDeclaresARecusal() {
         Before council = scene.council(4);
         UUID claim = claim(council, 1, 2);
         scene.run(

@@ -74,7 +74,7 @@ class RoundLifeTest {
     }
 
     @Test
-    void the_ballot_that_settles_closes_the_round_and_leaves_the_others_not_cast() {
+    void decisiveBallotClosesTheRoundAndLeavesTheRestUncast() {
         Before council = scene.council(7);
         for (int member = 0; member < 3; member++) {
             scene.vote(council, member, APPROVE);
@@ -92,7 +92,7 @@ class RoundLifeTest {
     }
 
     @Test
-    void a_ballot_may_be_changed_while_open_and_a_change_may_settle() {
+    void ballotCanBeChangedWhileOpenAndTheChangeCanDecideTheRound() {
         Before council = scene.council(3);
         scene.vote(council, 0, APPROVE);
         scene.vote(council, 1, REJECT);
@@ -105,7 +105,7 @@ class RoundLifeTest {
     }
 
     @Test
-    void conditions_of_conditional_approvals_are_merged_and_told() {
+    void conditionsOfConditionalApprovalsAreMergedInTheClosingEvent() {
         Before council = scene.council(3);
         scene.vote(council, 0, APPROVE_WITH_CONDITIONS);
         scene.vote(council, 1, APPROVE_WITH_CONDITIONS);
@@ -126,7 +126,7 @@ class RoundLifeTest {
     }
 
     @Test
-    void a_recusal_completes_the_task_leaves_the_bases_and_closes_the_papers() {
+    void recusalCompletesTheTaskReducesTheSeatCountAndBlocksDocuments() {
         Before council = scene.council(3);
         UUID member = council.members().get(2);
         scene.run(member, () -> councils.recuse(scene.last(council).id(), "Mi empresa se beneficia"));
@@ -142,7 +142,7 @@ class RoundLifeTest {
     }
 
     @Test
-    void a_recusal_after_voting_withdraws_the_ballot_on_record_and_may_settle() {
+    void recusalAfterVotingWithdrawsTheBallotAndCanDecideTheRound() {
         Before council = scene.council(4);
         scene.vote(council, 0, APPROVE);
         scene.vote(council, 1, APPROVE);
@@ -159,7 +159,7 @@ class RoundLifeTest {
     }
 
     @Test
-    void when_the_last_seat_recuses_somebody_has_to_call_again() {
+    void recusalOfTheLastSeatCreatesATaskToCallANewRound() {
         Before council = scene.council(2);
         for (UUID member : council.members()) {
             scene.run(member, () -> councils.recuse(scene.last(council).id(), "Impedimento"));
@@ -170,7 +170,7 @@ class RoundLifeTest {
     }
 
     @Test
-    void a_body_without_seats_has_nobody_left_at_once() {
+    void bodyWithoutSeatsImmediatelyGetsATaskToCallANewRound() {
         Before council = scene.council(0);
         assertThat(scene.last(council).nobodyLeft()).isTrue();
         assertThat(scene.tokens(council)).containsExactly("UserTask_CallAgain");
@@ -243,7 +243,7 @@ class RoundLifeTest {
     }
 
     @Test
-    void what_is_over_is_in_the_hands_of_whoever_chairs_the_body_today() {
+    void currentChairNotTheFormerOneReopensAndResumesEndedRounds() {
         Before council = scene.council(3);
         UUID strategic = scene.strategic(council, "Priorizar la logística");
         for (int member : List.of(0, 1)) {
@@ -284,7 +284,7 @@ class RoundLifeTest {
     }
 
     @Test
-    void a_recusal_holds_in_the_next_round_of_the_item() {
+    void recusalAppliesToTheNextRoundOfTheMatter() {
         Before council = scene.council(3);
         scene.run(
                 council.members().get(2),
@@ -296,7 +296,7 @@ class RoundLifeTest {
     }
 
     @Test
-    void a_recusal_lasts_over_a_further_submission_of_the_milestone() {
+    void recusalAppliesToAResubmissionOfTheMilestone() {
         Before first = scene.council(4);
         scene.run(
                 first.members().get(3), () -> councils.recuse(scene.last(first).id(), "Mi empresa se beneficia"));
@@ -314,7 +314,7 @@ class RoundLifeTest {
     }
 
     @Test
-    void who_votes_signs_the_ballot_and_the_process_signs_what_follows_by_itself() {
+    void ballotsAreAttributedToVotersAndAutomaticClosingToTheProcess() {
         Before council = scene.council(3);
         scene.vote(council, 0, APPROVE);
         scene.vote(council, 1, APPROVE);
@@ -337,7 +337,7 @@ class RoundLifeTest {
     }
 
     @Test
-    void votes_rest_while_the_initiative_is_on_hold() {
+    void votingIsBlockedWhileTheInitiativeIsOnHold() {
         Before council = scene.council(3);
         scene.status(council.initiative(), InitiativeStatus.ON_HOLD);
         assertThatThrownBy(() -> scene.vote(council, 1, APPROVE)).isInstanceOf(StateConflict.class);
@@ -349,7 +349,7 @@ class RoundLifeTest {
     }
 
     @Test
-    void for_strangers_a_round_does_not_exist() {
+    void roundIsNotFoundForOutsiders() {
         Before council = scene.council(3);
         UUID round = scene.last(council).id();
         UUID stranger = scene.person("stranger", null);

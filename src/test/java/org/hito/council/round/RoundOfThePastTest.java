@@ -58,7 +58,7 @@ class RoundOfThePastTest {
     }
 
     @Test
-    void the_count_of_a_day_is_told_once_the_votes_are() {
+    void pastTallyIsHiddenUntilTheRoundCloses() {
         assertThat(votes(""))
                 .as("the count of all who voted")
                 .containsEntry("REJECT", 1)
@@ -79,7 +79,7 @@ class RoundOfThePastTest {
     }
 
     @Test
-    void whoever_is_recused_reads_the_papers_of_no_earlier_day() {
+    void recusedMemberCannotReadDocumentsAsOfAnEarlierDate() {
         UUID recused = council.members().get(4);
         assertThat(read(recused, firstDay)).contains("Resumen para el consejo");
 

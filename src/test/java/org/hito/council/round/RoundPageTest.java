@@ -77,7 +77,7 @@ class RoundPageTest {
 
     /** A member's conditions are shown next to the vote, to anyone who may see individual votes. */
     @Test
-    void the_conditions_that_a_member_asks_for_stand_with_the_vote() throws Exception {
+    void proposedConditionsAreShownOnlyToThoseWhoMaySeeTheBallot() throws Exception {
         Before council = scene.council(5);
         UUID round = scene.last(council).id();
         UUID auditor = scene.person("auditor", "AUDITOR");
@@ -133,7 +133,7 @@ class RoundPageTest {
     }
 
     @Test
-    void the_chair_adjourns_and_resumes_and_a_recused_member_reads_no_papers() throws Exception {
+    void chairAdjournsAndResumesAndARecusedMemberSeesNoDocuments() throws Exception {
         Before council = scene.council(5);
         Cookie chair = as.cookie(council.chair());
         Cookie member = as.cookie(council.members().get(1));
@@ -165,7 +165,7 @@ class RoundPageTest {
     }
 
     @Test
-    void councils_are_shown_to_all_and_kept_by_the_administrator() throws Exception {
+    void membersViewCouncilsAndOnlyTheAdministratorEditsThem() throws Exception {
         Before council = scene.council(2);
         Cookie admin = as.cookie(council.admin());
         Cookie member = as.cookie(council.members().get(1));

@@ -23,7 +23,7 @@ class AuditFindingModelTest {
     static final ProcessEngineCoverageExtension COVERAGE = ModelEngine.coveringAllBut();
 
     @Test
-    void goesBackUntilWhoeverWroteItClosesIt() {
+    void findingReturnsToItsOwnerUntilItIsSettled() {
         ProcessInstance finding = runtimeService().startProcessInstanceByKey("audit-finding", "finding-1");
         assertThat(task(finding)).hasDefinitionKey("UserTask_AnswerFinding").hasCandidateGroup("owner");
         complete(task(finding));

@@ -70,7 +70,7 @@ class ConditionFollowUpModelTest {
     }
 
     @Test
-    void goesBackToItsOwnerWhenWhatWasShownIsNotEnough() {
+    void returnsToItsOwnerWhenTheEvidenceIsInsufficient() {
         ProcessInstance condition = given();
         complete(task(condition));
 
@@ -99,7 +99,7 @@ class ConditionFollowUpModelTest {
     }
 
     @Test
-    void lapsesWhenItsDayIsOver() {
+    void lapsesWhenItsDueDatePasses() {
         ProcessInstance condition = given();
 
         execute(job("BoundaryEvent_DueDatePassed", condition));
@@ -109,7 +109,7 @@ class ConditionFollowUpModelTest {
     }
 
     @Test
-    void isMetLateWhereItStoppedMoney() {
+    void canBeMetAfterItsDueDateIfItFrozeProjectMoney() {
         moneyStopped = true;
         ProcessInstance condition = given();
 
@@ -130,7 +130,7 @@ class ConditionFollowUpModelTest {
     }
 
     @Test
-    void endsWhereverItStandsWhenItIsSettledOtherwise() {
+    void endsAtEitherTaskWhenSettledByMessage() {
         ProcessInstance open = given();
         tell();
         assertThat(open).isEnded().hasPassed("EndEvent_ConditionSettled");

@@ -24,7 +24,7 @@ class AgreedTaskModelTest {
     static final ProcessEngineCoverageExtension COVERAGE = ModelEngine.coveringAllBut();
 
     @Test
-    void endsWhenWhoeverHasItSaysWhatBecameOfIt() {
+    void endsWhenTheOwnerReportsTheResult() {
         ProcessInstance agreed = given();
         assertThat(task(agreed)).hasCandidateGroup("owner");
         complete(task(agreed));
@@ -33,7 +33,7 @@ class AgreedTaskModelTest {
     }
 
     @Test
-    void endsWhenTheMinutesTellItNoMore() {
+    void endsWhenTheActionItemIsRemovedFromTheMinutes() {
         ProcessInstance agreed = given();
         runtimeService()
                 .createMessageCorrelation("council.agreed-task-dropped")
