@@ -28,7 +28,7 @@ class OpenApiTest {
     MockMvc browser;
 
     @Test
-    void theInterfaceIsTheOneThatIsWrittenDown() throws Exception {
+    void theGeneratedDocumentMatchesTheCommittedFile() throws Exception {
         String document = document();
         if (Boolean.getBoolean("openapi.write")) {
             Files.writeString(KEPT, document);
@@ -39,7 +39,7 @@ class OpenApiTest {
     }
 
     @Test
-    void whatIsAnsweredIsWhatIsDescribed() throws Exception {
+    void operationsDocumentTheirExpectedStatusCodes() throws Exception {
         String document = document();
         assertThat(statuses(document, "/api/tokens", "post"))
                 .contains("201", "401", "429")

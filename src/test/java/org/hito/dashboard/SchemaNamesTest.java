@@ -32,7 +32,7 @@ class SchemaNamesTest {
     private final Map<String, Map<String, String>> named = new TreeMap<>();
 
     @Test
-    void noTwoShapesOfTheInterfaceAreCalledAlike() {
+    void apiSchemaNamesAreUnique() {
         requestMappingHandlerMapping.getHandlerMethods().forEach((mapping, handler) -> {
             if (mapping.getPatternValues().stream().anyMatch(it -> it.startsWith("/api/"))) {
                 follow(ResolvableType.forMethodReturnType(handler.getMethod()));

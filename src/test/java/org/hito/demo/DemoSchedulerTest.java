@@ -42,7 +42,7 @@ class DemoSchedulerTest {
     }
 
     @Test
-    void whatComesFirstInTimeHappensFirstAndNothingAfterToday() {
+    void stepsRunInDateOrderAndNoneAfterToday() {
         play();
 
         assertThat(happened)
@@ -52,7 +52,7 @@ class DemoSchedulerTest {
     }
 
     @Test
-    void anInterruptedStartGoesOnWithTheMonthItWasIn() {
+    void anInterruptedRunResumesFromTheStartOfItsMonth() {
         fatal = "two 2026-02-04";
         assertThatThrownBy(this::play).hasMessage("killed");
         happened.clear();
@@ -64,7 +64,7 @@ class DemoSchedulerTest {
     }
 
     @Test
-    void aPartThatAnEarlierVersionMadeStaysAsItIs() {
+    void aPartCreatedByAnEarlierVersionIsSkipped() {
         jdbc.sql("INSERT INTO demo_part (name, at) VALUES ('one', now())").update();
 
         play();

@@ -48,7 +48,7 @@ class FileCheckTest {
     }
 
     @Test
-    void a_plain_pdf_is_taken() {
+    void aPlainPdfIsAccepted() {
         assertThat(check("acta.pdf", bytes(PDF))).isEqualTo(FileType.PDF);
     }
 
@@ -62,7 +62,7 @@ class FileCheckTest {
                 "/Names<</EmbeddedFiles 2 0 R>>/EmbeddedFile",
                 "/RichMedia 3 0 R"
             })
-    void a_pdf_that_acts_by_itself_is_refused(String act) {
+    void aPdfWithActiveContentIsRejected(String act) {
         refused("acta.pdf", PDF.replace("/Type/Catalog", "/Type/Catalog" + act));
     }
 
@@ -73,7 +73,7 @@ class FileCheckTest {
                 PDF + "<HTML><body onload=alert(1)>",
                 "\n" + PDF,
             })
-    void a_pdf_that_is_something_else_too_is_refused(String polyglot) {
+    void aPolyglotPdfIsRejected(String polyglot) {
         refused("acta.pdf", polyglot);
     }
 
@@ -98,7 +98,7 @@ class FileCheckTest {
     }
 
     @Test
-    void a_text_with_script_and_an_unknown_ending_are_refused() {
+    void textWithAScriptAndUnsupportedExtensionsAreRejected() {
         assertThat(check("acta.txt", bytes("Acta de la reunión")))
                 .isEqualTo(FileType.ofName("acta.txt").orElseThrow());
         refused("acta.txt", "Acta <script>alert(1)</script>");
@@ -107,7 +107,7 @@ class FileCheckTest {
     }
 
     @Test
-    void an_office_file_is_one_inside_too_and_has_no_macros() throws IOException {
+    void anOfficeFileNeedsOfficeContentAndNoMacros() throws IOException {
         assertThatThrownBy(() -> check("plan.docx", zip("otra/cosa.xml", bytes("<x/>"))))
                 .isInstanceOf(WrongFileType.class);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -130,7 +130,7 @@ class FileCheckTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE", "windows-1252", "IBM850", "windows-1251"})
-    void a_text_is_one_in_any_letters(String letters) {
+    void textIsAcceptedInAnyCharset(String letters) {
         byte[] saved = "Asistente;Firmó\r\nAna Peña;Sí\r\n".getBytes(Charset.forName(letters));
 
         assertThat(check("asistencia.csv", saved)).isEqualTo(FileType.CSV);
@@ -139,19 +139,19 @@ class FileCheckTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE", "windows-1252"})
-    void a_script_is_none_in_any_letters(String letters) {
+    void aScriptIsRejectedInAnyCharset(String letters) {
         byte[] saved = "Señal <Script>alert(1)</script>".getBytes(Charset.forName(letters));
 
         refused("problem.file-content", "asistencia.txt", saved);
     }
 
     @Test
-    void a_program_called_a_text_is_refused() {
+    void anExecutableNamedAsTextIsRejected() {
         refused("problem.file-content", "notas.txt", new byte[] {'M', 'Z', (byte) 0x90, 3, 0, 4, (byte) 0xff, 1});
     }
 
     @Test
-    void photographs_of_telephones_are_what_they_hold_whatever_they_are_called() {
+    void phonePhotosAreTypedByContentAndNotByExtension() {
         byte[] jpeg = head("ffd8ffe000104a46494600010100");
         byte[] heic = head("0000002466747970686569630000000068656963");
         byte[] webp = head("524946462400000057454250565038200c000000");
@@ -165,7 +165,7 @@ class FileCheckTest {
     }
 
     @Test
-    void old_office_macros_and_passwords_are_told_as_what_they_are() {
+    void legacyOfficeMacroEncryptedAndActiveFilesGetSpecificErrors() {
         byte[] old = head("d0cf11e0a1b11ae100000000000000000000");
         byte[] locked = Arrays.copyOf(old, 100);
         byte[] mark = "EncryptedPackage".getBytes(StandardCharsets.UTF_16LE);
@@ -181,7 +181,7 @@ class FileCheckTest {
     }
 
     @Test
-    void an_open_document_is_taken_without_macros_and_without_a_password() throws IOException {
+    void anOpenDocumentFileIsAcceptedOnlyWithoutMacrosOrPassword() throws IOException {
         String text = "<?xml version=\"1.0\"?><office:document-content/>";
         String[] plain = {"mimetype", "x", "content.xml", text, "META-INF/manifest.xml", "<?xml version=\"1.0\"?><m/>"};
 

@@ -43,7 +43,7 @@ class FileIntegrityCheckTest {
     As as;
 
     @Test
-    void what_the_table_says_of_itself_proves_nothing() throws Exception {
+    void aTamperedFileIsDetectedEvenIfItsStoredHashIsUpdated() throws Exception {
         Stage stage = scene.registered();
         UUID chair = scene.chair(stage);
         scene.workUntilNothingWaits(stage);

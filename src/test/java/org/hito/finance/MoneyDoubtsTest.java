@@ -46,7 +46,7 @@ class MoneyDoubtsTest {
     }
 
     @Test
-    void theApiWarnsOfEachDoubt() {
+    void theApiWarnsOfEachKindOfImplausibleEntry() {
         String pledge = money.pledge(1000);
         String path = "/api/contributions/" + pledge;
         assertThat(codes(200, path + "/receipts", money.entryData(1000))).isEmpty();

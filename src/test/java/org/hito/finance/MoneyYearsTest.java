@@ -77,7 +77,7 @@ class MoneyYearsTest {
     }
 
     @Test
-    void aStatementDoesNotAskForWhatHasLapsed() {
+    void aStatementDoesNotCountALapsedPledgeAsOutstanding() {
         String project = money.project();
         String pledge = money.pledge(120, "project", project, "pledgedOn", money.today.minusDays(9));
         money.receive(pledge, 20);

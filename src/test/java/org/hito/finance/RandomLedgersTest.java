@@ -64,7 +64,7 @@ class RandomLedgersTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void everyPlaceAgreesWithTheOracleInAnyOrder(int seed) throws IOException {
+    void totalsLedgerAndStatementsMatchTheOracleInAnyOrder(int seed) throws IOException {
         for (boolean mistakes : List.of(false, true)) {
             money = new MoneyScene(beans);
             oracle = new LedgerOracle(new Random(seed), money.today);

@@ -15,7 +15,7 @@ class AnswerMigrationTest {
             "{'type':'dynamiclist','path':'rows','label':'Filas','allowAddRemove':true,'components':[" + SALES + "]}");
 
     @Test
-    void anAnswerUnderTheOldKeyIsKeptInTodaysUnit() {
+    void anAnswerUnderTheOldKeyIsConvertedToTheCurrentKeyAndUnit() {
         assertThat(complete(SCHEMA, "{'turnover':5400.5,'rows':[{'turnover':2}]}"))
                 .satisfies(it -> assertThat(it.errors()).isEmpty())
                 .extracting(FormValidationResult::data)
@@ -24,7 +24,7 @@ class AnswerMigrationTest {
 
     /** An older client receives the new key, and adds the old key that it knows. */
     @Test
-    void theOldKeyCountsBesideTheNewOne() {
+    void theOldKeyWinsWhenBothKeysAreSent() {
         assertThat(complete(SCHEMA, "{'yearlySales':3000000,'turnover':5}"))
                 .satisfies(it -> assertThat(it.errors()).isEmpty())
                 .extracting(FormValidationResult::data)
@@ -32,7 +32,7 @@ class AnswerMigrationTest {
     }
 
     @Test
-    void aFormBeginsWithWhatWasAnsweredBeforeAndIsStillAsked() {
+    void carryingOverMigratesOldAnswersAndDropsRemovedFields() {
         assertThat(FormDataValidator.carriedOver(
                         SCHEMA, json("{'turnover':5,'gone':'x','rows':[{'turnover':2,'gone':[1]},{'yearlySales':3}]}")))
                 .hasToString("{\"rows\":[{\"yearlySales\":2000000},{\"yearlySales\":3}],\"yearlySales\":5000000}");

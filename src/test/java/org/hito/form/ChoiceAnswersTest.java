@@ -35,7 +35,7 @@ class ChoiceAnswersTest {
             {'a':['YES']}   | a type
             {'a':true}      | a type
             """)
-    void oneOfTheOptions(String sent, String error) {
+    void aSingleChoiceAcceptsOnlyOneOfItsOptions(String sent, String error) {
         for (String type : List.of("select", "radio")) {
             assertThat(errors(complete(choice(type), sent))).containsExactly(error);
             assertThat(complete(choice(type), "{'a':'YES'}").ok()).isTrue();
@@ -55,7 +55,7 @@ class ChoiceAnswersTest {
             {'a':['YES',1]}       | a type
             {'a':{'0':'YES'}}     | a type
             """)
-    void someOfTheOptions(String sent, String error) {
+    void aMultipleChoiceAcceptsOnlyItsOptionsAndDropsDuplicates(String sent, String error) {
         for (String type : List.of("checklist", "taglist")) {
             assertThat(errors(complete(choice(type), sent))).containsExactly(error);
             assertThat(complete(choice(type), "{'a':['NO','YES','NO']}").data())
@@ -64,13 +64,13 @@ class ChoiceAnswersTest {
     }
 
     @Test
-    void aDraftMayNameOnlyOptionsToo() {
+    void aDraftAlsoRejectsUnknownOptions() {
         assertThat(errors(draft(choice("radio"), "{'a':'MAYBE'}"))).containsExactly("a option");
         assertThat(errors(draft(choice("checklist"), "{}"))).isEmpty();
     }
 
     @Test
-    void aTickThatIsNotThereMeansNoAndARequiredOneMustBeSet() {
+    void aMissingCheckboxIsFalseAndARequiredOneMustBeChecked() {
         FormSchema free = form("{'type':'checkbox','key':'a','label':'A'}");
         FormSchema required = form("{'type':'checkbox','key':'a','label':'A','validate':{'required':true}}");
 
@@ -83,7 +83,7 @@ class ChoiceAnswersTest {
     }
 
     @Test
-    void optionsThatComeLaterAreAcceptedOnceTheyAreFilledIn() {
+    void dynamicOptionsAreAcceptedOnceTheyAreSupplied() {
         FormSchema schema = form("{'type':'dynamiclist','path':'rows','label':'R','components':"
                 + "[{'type':'select','key':'seat','label':'S','valuesKey':'seats'}]}");
         FormSchema filled = schema.withOptions(Map.of("seats", List.of(new FormOption("s1", "Alcaldía"))));
@@ -105,7 +105,7 @@ class ChoiceAnswersTest {
     }
 
     @Test
-    void documentsAreCountedAndNamedForWhoeverKeepsThem() {
+    void aFileFieldChecksTheFileCountAndReturnsItsDocuments() {
         FormSchema one =
                 form("{'type':'filepicker','key':'a','label':'A','accept':'.pdf','validate':{'required':true}}");
 

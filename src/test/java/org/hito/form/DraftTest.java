@@ -16,7 +16,7 @@ class DraftTest {
             "{'type':'checkbox','key':'agreed','label':'C','validate':{'required':true}}");
 
     @Test
-    void completenessIsNotAskedFor() {
+    void aDraftMayBeIncomplete() {
         FormValidationResult outcome = draft(schema, "{'name':'Ene','size':0,'code':'aa','agreed':false}");
 
         assertThat(outcome.ok()).isTrue();
@@ -25,7 +25,7 @@ class DraftTest {
     }
 
     @Test
-    void whatHasTheRightTypeIsKeptBesideWhatHasNot() {
+    void validValuesAreKeptWhenOtherFieldsHaveErrors() {
         FormValidationResult outcome = draft(schema, "{'name':'Ene','size':'muchas','approved':true}");
 
         assertThat(errors(outcome)).containsExactly("size type", "approved unknown");

@@ -20,7 +20,7 @@ class ErrorMessagesTest {
 
     @ParameterizedTest
     @FieldSource("CODES")
-    void everyCodeHasASentence(String code) {
+    void everyErrorCodeHasAMessage(String code) {
         for (FieldType type : FieldType.values()) {
             FieldError error =
                     new FieldError("a", code, Map.of("kind", type.name().toLowerCase(Locale.ROOT), "limit", 3));
@@ -30,7 +30,7 @@ class ErrorMessagesTest {
     }
 
     @Test
-    void itSaysHowMuchIsMissing() {
+    void messagesStateTheLimitOrAnExample() {
         FormSchema schema = form(
                 "{'type':'textarea','key':'a','label':'A','validate':{'minLength':10}}",
                 "{'type':'number','key':'b','label':'B','validate':{'max':5}}",

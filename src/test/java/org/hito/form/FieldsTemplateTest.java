@@ -56,7 +56,7 @@ class FieldsTemplateTest {
     }
 
     @Test
-    void itNeedsNeitherScriptNorStyleOfItsOwn() {
+    void rendersNoInlineScriptOrStyle() {
         assertThat(blank())
                 .doesNotContain("<script")
                 .doesNotContain("style=")
@@ -65,7 +65,7 @@ class FieldsTemplateTest {
     }
 
     @Test
-    void whatWasTypedIsShownAgainEscaped() {
+    void typedValuesAreRedisplayedEscaped() {
         String html = Page.fields(refused("{'name':'\\\"><script>x</script>','why':'</textarea><b>','firms':'doce'}"));
 
         assertThat(html)
@@ -113,7 +113,7 @@ class FieldsTemplateTest {
     }
 
     @Test
-    void anErrorStandsBesideItsField() {
+    void anErrorIsShownAtItsFieldWithAriaAttributes() {
         String html = Page.fields(refused("{'name':'E'}"));
 
         assertThat(tag("id=\"f-name\"", html))
@@ -154,7 +154,7 @@ class FieldsTemplateTest {
     }
 
     @Test
-    void aFieldThatIsNotTheOnlyOneOfItsNameIsToldWithItsGroup() {
+    void theErrorSummaryPrefixesDuplicateLabelsWithTheirGroup() {
         String why = "{'type':'textarea','label':'¿Por qué?','key':'%s','validate':{'required':true}}";
         String group = "{'type':'group','id':'%s','label':'%s','components':[" + why + "]}";
         FormSchema rated = TestForms.form(
@@ -175,7 +175,7 @@ class FieldsTemplateTest {
     }
 
     @Test
-    void whatMayBeLeftOutSaysSo() {
+    void optionalFieldsAreLabelledOptional() {
         String html = blank();
 
         assertThat(label("f-code", html)).contains("(opcional)");
@@ -183,7 +183,7 @@ class FieldsTemplateTest {
     }
 
     @Test
-    void fieldsThatAreHiddenNowLeaveTheirPlace() {
+    void aHiddenFieldRendersOnlyAPlaceholder() {
         String open = Page.fields(schema, "{'scope':'REGION'}", List.of());
         String closed = Page.fields(schema, "{'scope':'COUNTRY'}", List.of());
 
@@ -229,7 +229,7 @@ class FieldsTemplateTest {
     }
 
     @Test
-    void whatTheBrowserSendsBackIsWhatWasShown() {
+    void submittingTheRenderedFormReturnsTheSameData() {
         String data = "{'name':'Energía','scope':'REGION','kinds':['FIRM'],'agreed':true,'budget':1234.5,"
                 + "'actors':[{'name':'EPM','kind':'FIRM','anchor':true,'letter':['d1']}],"
                 + "'conditions':[{'rating':3},{'rating':4}],'place':{'city':'Medellín'},'evidence':['d2']}";

@@ -153,14 +153,14 @@ class FormContentTest {
     }
 
     @Test
-    void aBallotHasVoteGroundsAndConditionsOnly() throws IOException {
+    void aBallotHasOnlyVoteReasonAndConditions() throws IOException {
         List<String> keys = new ArrayList<>();
         one("vote-on-milestone").json().path("components").forEach(component -> keys.add(name(component)));
         assertThat(keys).containsExactly("vote", "grounds", "conditions");
     }
 
     @Test
-    void everyTextHasEnglishAndNothingIsLeftOver() throws IOException {
+    void everyTextHasAnEnglishTranslationAndNoTranslationIsUnused() throws IOException {
         Map<String, String> spanish = new TreeMap<>();
         for (Form form : forms()) {
             String prefix = form.module() + "." + form.name();
@@ -181,7 +181,7 @@ class FormContentTest {
      * nobody.
      */
     @Test
-    void aDirectorIsThroughPhaseOneInHalfTheFieldsThatItHad() throws IOException {
+    void phaseOneHasAtMostSeventyFiveRequiredFields() throws IOException {
         String model = Files.readString(Path.of("bpmn/creation/phase-mobilisation.bpmn"));
         List<Form> asked = forms().stream()
                 .filter(it -> model.contains("formRef=\"" + it.name() + "\""))

@@ -20,7 +20,7 @@ class FormSchemaTest {
     }
 
     @Test
-    void textsOfAnotherLanguageReplaceTheFirstOnes() {
+    void localisingReplacesTheTextsInACopyOfTheSchema() {
         Map<String, String> english = Map.of(
                 "creation.showcase", "All fields",
                 "creation.showcase.name", "Name",
@@ -49,14 +49,14 @@ class FormSchemaTest {
     }
 
     @Test
-    void whatIsHandedOutCannotChangeTheSchema() {
+    void modifyingTheReturnedJsonDoesNotChangeTheSchema() {
         schema.json().removeAll();
 
         assertThat(schema.json().path("components").isEmpty()).isFalse();
     }
 
     @Test
-    void rowsAreAskedForOnlyOfListsThatExist() {
+    void withRowsRejectsUnknownListsAndTooManyRows() {
         assertThatThrownBy(() -> schema.withRows("nothing", 2)).hasMessageContaining("nothing");
         assertThatThrownBy(() -> schema.withRows("actors", 201)).isInstanceOf(IllegalArgumentException.class);
         assertThat(schema.withRows("actors", 4).field("actors").orElseThrow().rows())

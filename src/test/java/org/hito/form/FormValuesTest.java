@@ -31,7 +31,7 @@ class FormValuesTest {
     }
 
     @Test
-    void valuesAreWrittenForTheReader() {
+    void valuesAreFormattedForTheLocale() {
         assertThat(value(TestForms.SPANISH, "firms").text()).isEqualTo("12.000");
         assertThat(value(TestForms.SPANISH, "budget").text()).isEqualTo("1.234.567,5");
         assertThat(value(TestForms.SPANISH, "start").text()).isEqualTo("12 mar 2027");
@@ -52,7 +52,7 @@ class FormValuesTest {
     }
 
     @Test
-    void groupsAreSectionsAndWhatIsEmptyIsLeftOut() {
+    void groupsBecomeSectionsAndEmptyValuesAreOmitted() {
         assertThat(values(TestForms.SPANISH))
                 .extracting(FormValue::path)
                 .containsExactly(
@@ -73,7 +73,7 @@ class FormValuesTest {
     }
 
     @Test
-    void thePageEscapesThemAndLinksDocuments() {
+    void thePageEscapesValuesAndLinksDocuments() {
         FormDocuments documents =
                 id -> Optional.of(new FormDocument(id, "Estudio.pdf", "PDF, 120 kB", "/documents/" + id));
 

@@ -29,7 +29,7 @@ class FormsOfTheProductTest {
 
     @ParameterizedTest
     @MethodSource("forms")
-    void isWithinTheSubset(Path file) {
+    void everyFormParsesAndIsNamedAfterItsId(Path file) {
         FormSchema schema = FormSchema.read(file.toString(), content(file));
 
         assertThat(file.getFileName()).hasToString(schema.id() + ".form");
@@ -50,7 +50,7 @@ class FormsOfTheProductTest {
 
     @ParameterizedTest
     @MethodSource("forms")
-    void whatItTakesOverIsAskedThereInTheSameWay(Path file) {
+    void aPrefilledFieldHasTheTypeAndOptionsOfItsSourceField(Path file) {
         takenOver(FormSchema.read(file.toString(), content(file)).fields(), "").forEach((field, from) -> {
             int dot = from.indexOf('.');
             Path other = file.resolveSibling(from.substring(0, dot) + ".form");

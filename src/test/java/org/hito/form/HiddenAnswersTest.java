@@ -46,7 +46,7 @@ class HiddenAnswersTest {
             =kind = "A" and agreed            | {'kind':'A','agreed':true} | true
             =kind                             | {'kind':'A'}            | false
             """)
-    void conditionsDecide(String condition, String sent, boolean hides) {
+    void aHideConditionDeterminesWhetherAFieldIsRequired(String condition, String sent, boolean hides) {
         FormValidationResult outcome = complete(whyHiddenBy(condition), sent);
 
         assertThat(errors(outcome).contains("why required")).isEqualTo(!hides);
@@ -62,7 +62,7 @@ class HiddenAnswersTest {
     }
 
     @Test
-    void aDraftLosesItQuietly() {
+    void aDraftSilentlyDropsAnAnswerToAHiddenField() {
         FormValidationResult outcome = draft(whyHiddenBy("=kind = \"A\""), "{'kind':'A','why':'porque'}");
 
         assertThat(outcome.ok()).isTrue();
@@ -70,7 +70,7 @@ class HiddenAnswersTest {
     }
 
     @Test
-    void aRefusedAnswerOfTheRightTypeStillDecides() {
+    void anOutOfRangeAnswerStillDrivesHideConditions() {
         assertThat(errors(complete(whyHiddenBy("=size > 10"), "{'size':101}"))).containsExactly("size max");
     }
 
@@ -91,7 +91,7 @@ class HiddenAnswersTest {
     }
 
     @Test
-    void rowsAreJudgedEachByItself() {
+    void hideConditionsAreEvaluatedPerRow() {
         FormSchema schema = form("{'type':'dynamiclist','path':'l','label':'L','allowAddRemove':true,'components':["
                 + "{'type':'checkbox','key':'other','label':'O'},"
                 + "{'type':'textfield','key':'which','label':'W','validate':{'required':true},"

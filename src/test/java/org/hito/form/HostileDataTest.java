@@ -50,7 +50,7 @@ class HostileDataTest {
     }
 
     @Test
-    void whatIsFoundIsBounded() {
+    void theNumberOfErrorsAndTheLengthOfTheirPathsAreBounded() {
         ObjectNode sent = NODES.objectNode();
         for (int i = 0; i < 100_000; i++) {
             sent.put("x" + i, "x".repeat(20));

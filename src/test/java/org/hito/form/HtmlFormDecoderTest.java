@@ -36,7 +36,7 @@ class HtmlFormDecoderTest {
     }
 
     @Test
-    void everyKindOfFieldFindsItsType() {
+    void everyKindOfFieldIsDecodedToItsJsonType() {
         assertThat(decoded("name=Energía&budget=1.234.567,5&firms=12&start=2027-03-15&scope=REGION&department=ANT"
                                 + "&_shown=kinds&kinds=FIRM&kinds=ACADEMIA&_shown=agreed&agreed=true&_shown=axes"
                                 + "&place.city=Medellín&evidence=d1&evidence=d2&_csrf=t&_action=complete")
@@ -90,7 +90,7 @@ class HtmlFormDecoderTest {
     }
 
     @Test
-    void whoeverTypesTheCodeOfAnActivityIsSparedItsName() {
+    void anActivityCodeFillsInTheActivityName() {
         FormSchema form = TestForms.form(
                 "{'type':'textfield','key':'activity','label':'A','properties':{'holds':'activity','names':'called'}}",
                 "{'type':'textfield','key':'called','label':'B'}");
@@ -102,7 +102,7 @@ class HtmlFormDecoderTest {
     }
 
     @Test
-    void whatCannotBeReadIsKeptAsTextAndRefused() {
+    void anUnparsableValueIsKeptAsTextAndFailsValidation() {
         ObjectNode data = decoded("firms=doce&start=15/03/2027&agreed=quizás");
 
         assertThat(data).isEqualTo(json("{'firms':'doce','start':'15/03/2027','agreed':'quizás'}"));
@@ -126,7 +126,7 @@ class HtmlFormDecoderTest {
     }
 
     @Test
-    void whatTheSchemaHidesNowIsDropped() {
+    void valuesOfHiddenFieldsAreDropped() {
         assertThat(decoded("scope=COUNTRY&department=ANT")).isEqualTo(json("{'scope':'COUNTRY'}"));
         assertThat(decoded("_shown=actors&actors[0].name=EPM&actors[0].kind=FIRM&actors[0].other=x"
                         + "&actors[1].name=EPM&actors[1].kind=OTHER&actors[1].other=x"))
@@ -134,7 +134,7 @@ class HtmlFormDecoderTest {
     }
 
     @Test
-    void whatReadOnlyValuesHideIsDroppedToo() {
+    void valuesOfFieldsHiddenByReadOnlyValuesAreDropped() {
         FormSchema form = TestForms.form(
                 "{'type':'number','key':'round','label':'R','readonly':true}",
                 "{'type':'textfield','key':'why','label':'W','conditional':{'hide':'=round = 1'}}");
@@ -146,7 +146,7 @@ class HtmlFormDecoderTest {
     }
 
     @Test
-    void parametersThatAreNoFieldReachTheCheck() {
+    void unknownParametersArePassedOnToValidation() {
         ObjectNode data = decoded("approved=true&director=Eva&actors[0].approved=true&actors[0].name=EPM&x[0]=1");
 
         assertThat(errors(FormDataValidator.check(schema, data, json("{}"), FormDataValidator.Mode.DRAFT)))
@@ -154,7 +154,7 @@ class HtmlFormDecoderTest {
     }
 
     @Test
-    void aNewFileReplacesTheOneBeforeWhereThereIsRoomForOne() {
+    void aNewFileReplacesTheOldOneInASingleFileField() {
         FormSchema one = TestForms.form("{'type':'filepicker','key':'minutes','label':'M'}");
 
         assertThat(HtmlFormDecoder.decode(one, sent("minutes=old&minutes=new"))).isEqualTo(json("{'minutes':['new']}"));
@@ -186,7 +186,7 @@ class HtmlFormDecoderTest {
     }
 
     @Test
-    void afterARefusalThePageShowsTheRowsThatErrorsName() {
+    void redisplayedRowsMatchTheRowIndexesInErrors() {
         String rows = "_shown=actors&actors[0].name=&actors[1].name=EPM";
 
         assertThat(edited(rows + "&_action=complete")).isEqualTo(decoded(rows + "&_action=complete"));

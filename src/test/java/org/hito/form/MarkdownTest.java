@@ -24,7 +24,7 @@ class MarkdownTest {
     }
 
     @Test
-    void anOpenBoldIsPlain() {
+    void anUnclosedBoldMarkerIsPlainText() {
         assertThat(Markdown.blocks("a **b"))
                 .containsExactly(new Block(
                         Block.Kind.PARAGRAPH, List.of(List.of(new Span("a ", false), new Span("**b", false)))));

@@ -19,7 +19,7 @@ class ModelerFormTest {
             "{'type':'textfield','key':'phone','label':'Teléfono','validate':{'validationType':'phone'},'appearance':{'prefixAdorner':'+'}}");
 
     @Test
-    void aNumberWithoutDecimalDigitsMayHaveThem() {
+    void aNumberWithoutADecimalDigitsSettingAcceptsDecimals() {
         assertThat(errors(complete(FORM, "{'weight':12.5}"))).isEmpty();
         assertThat(FORM.field("weight").orElseThrow().properties()).containsEntry("unit", "kg");
     }
@@ -31,7 +31,7 @@ class ModelerFormTest {
     }
 
     @Test
-    void mailAndPhoneAreHeldToTheirKind() {
+    void emailAndPhoneFormatsAreValidated() {
         assertThat(errors(complete(FORM, "{'mail':'ana@camara.co','phone':'+57 604 123 4567'}")))
                 .isEmpty();
         assertThat(errors(complete(FORM, "{'mail':'ana','phone':'123'}")))

@@ -21,7 +21,7 @@ class NumberAndDateAnswersTest {
 
     @ParameterizedTest
     @CsvSource({"0,min", "6,max", "1.5,type", "'\"3\"',type", "true,type", "null,required", "[3],type", "1e400,type"})
-    void aWholeNumberWithinItsBounds(String value, String code) {
+    void anIntegerFieldRejectsWrongTypesAndOutOfRangeValues(String value, String code) {
         assertThat(errors(complete(whole, "{'a':" + value + "}"))).containsExactly("a " + code);
     }
 
@@ -44,7 +44,7 @@ class NumberAndDateAnswersTest {
     }
 
     @Test
-    void numbersBeyondFifteenDigitsAreRefusedWhateverTheySay() {
+    void numbersBeyondFifteenDigitsAreRejected() {
         assertThat(errors(complete(money, "{'a':1000000000000000}"))).containsExactly("a max");
         assertThat(errors(complete(money, "{'a':-1e300}"))).containsExactly("a min");
         assertThat(errors(complete(money, "{'a':1e-300}"))).containsExactly("a type");
@@ -66,7 +66,7 @@ class NumberAndDateAnswersTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"2027-03-15", "2028-02-29", "1900-01-01", "2199-12-31"})
-    void aDateIsADayOfTheCalendar(String day) {
+    void aValidCalendarDateIsAccepted(String day) {
         assertThat(complete(date, "{'a':'" + day + "'}").data().path("a").stringValue())
                 .isEqualTo(day);
     }
@@ -83,12 +83,12 @@ class NumberAndDateAnswersTest {
         "0202-03-15,min",
         "2702-03-15,max"
     })
-    void anythingElseIsNone(String day, String code) {
+    void anInvalidDateIsRejected(String day, String code) {
         assertThat(errors(complete(date, "{'a':'" + day + "'}"))).containsExactly("a " + code);
     }
 
     @Test
-    void aDateIsAText() {
+    void aDateMustBeAString() {
         assertThat(errors(complete(date, "{'a':20270315}"))).containsExactly("a type");
         assertThat(errors(complete(date, "{'a':''}"))).isEmpty();
     }

@@ -30,7 +30,7 @@ class ReadOnlyAnswersTest {
     }
 
     @Test
-    void readOnlyKeysAreRefusedAndGroupsAndListsOnceByTheirOwnPath() {
+    void readOnlyKeysAreRejectedWithOneErrorPerGroupOrList() {
         assertThat(errors(complete(
                         schema,
                         "{'reference':'IC-1','round':2,'team':{'director':'Eva','x':1},'milestones':[{'phase':'I'}]}",
@@ -39,7 +39,7 @@ class ReadOnlyAnswersTest {
     }
 
     @Test
-    void theirValuesComeFromTheInitialData() {
+    void readOnlyValuesComeFromTheInitialData() {
         String initial = "{'reference':'IC-1','round':2,'team':{'director':'Ana'},'milestones':[{'phase':'I'}]}";
 
         FormValidationResult outcome = complete(schema, "{'name':'Energía'}", initial);
@@ -51,13 +51,13 @@ class ReadOnlyAnswersTest {
     }
 
     @Test
-    void theyDecideWhatIsHidden() {
+    void readOnlyValuesDriveHideConditions() {
         assertThat(errors(complete(schema, "{'why':'x'}", "{'round':1}"))).containsExactly("why hidden");
         assertThat(complete(schema, "{'why':'x'}", "{'round':2}").ok()).isTrue();
     }
 
     @Test
-    void thePageShowsThemBesideWhatWasTyped() {
+    void overlayCombinesReadOnlyValuesWithTypedAnswers() {
         FormSchema seats = form(
                 "{'type':'textfield','key':'reference','label':'R','readonly':true}",
                 "{'type':'dynamiclist','path':'seats','label':'S','components':"

@@ -51,7 +51,7 @@ class RowsTest {
     }
 
     @Test
-    void moreRowsThanAnybodyEntersAreRefusedWithoutLookingAtThem() {
+    void tooManyRowsAreRejectedWithoutValidatingEachRow() {
         String rows = "{},".repeat(200) + "{}";
 
         assertThat(errors(complete(free, "{'actors':[" + rows + "]}"))).containsExactly("actors max");
@@ -86,7 +86,7 @@ class RowsTest {
     }
 
     @Test
-    void withoutInitialRowsTheSchemaSaysHowMany() {
+    void withoutInitialRowsTheSchemaSetsTheRowCount() {
         assertThat(errors(complete(fixed, "{'seats':[{'person':'Ana'}]}"))).containsExactly("seats[1] required");
         assertThat(complete(fixed.withRows("seats", 1), "{'seats':[{'person':'Ana'}]}")
                         .ok())

@@ -205,7 +205,7 @@ class SchemaRefusalTest {
             'type':'default'                     | 'type':'default','type':'default' | Duplicate
             'components':                        | 'components':[],'exporter':       | at least one component
             """)
-    void refusesTheFormItself(String from, String to, String reason) {
+    void reportsFormLevelProblemsWithoutAField(String from, String to, String reason) {
         String form = TestForms.formJson("{'type':'textfield','key':'a','label':'A'}")
                 .replace(from.replace('\'', '"'), to == null ? "" : to.replace('\'', '"'));
 
@@ -216,7 +216,7 @@ class SchemaRefusalTest {
     }
 
     @Test
-    void refusesWhatIsNoJsonObject() {
+    void rejectsInputThatIsNotAJsonObject() {
         assertThat(problems("[]")).singleElement().satisfies(p -> assertThat(p.reason())
                 .contains("is not a JSON object"));
         assertThat(problems("{")).singleElement().satisfies(p -> assertThat(p.reason())
@@ -225,7 +225,7 @@ class SchemaRefusalTest {
     }
 
     @Test
-    void namesEverythingAtOnce() {
+    void reportsAllProblemsAtOnce() {
         String form = TestForms.formJson(
                 "{'type':'html','key':'a'}",
                 "{'type':'select','key':'b','label':'B'}",

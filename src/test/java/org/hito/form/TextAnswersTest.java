@@ -30,7 +30,7 @@ class TextAnswersTest {
     }
 
     @Test
-    void lengthsCountWhatIsWrittenWithoutTheSpaceAround() {
+    void lengthsIgnoreSurroundingWhitespace() {
         assertThat(errors(complete(required, "{'a':'   corto      '}"))).containsExactly("a minLength");
         assertThat(complete(required, "{'a':'   justo diez '}").data().path("a").stringValue())
                 .isEqualTo("justo diez");
@@ -38,7 +38,7 @@ class TextAnswersTest {
     }
 
     @Test
-    void lengthsCountCharactersAndNotHalvesOfThem() {
+    void lengthsCountCodePoints() {
         assertThat(errors(complete(required, "{'a':'" + "🌱".repeat(10) + "'}")))
                 .isEmpty();
         assertThat(errors(complete(required, "{'a':'" + "🌱".repeat(21) + "'}")))
@@ -46,7 +46,7 @@ class TextAnswersTest {
     }
 
     @Test
-    void textIsComposedAndHasOneKindOfLineEnd() {
+    void unicodeAndLineEndingsAreNormalised() {
         assertThat(complete(required, "{'a':'Medelli\u0301n\\r\\nAntioquia'}")
                         .data()
                         .path("a")
@@ -68,7 +68,7 @@ class TextAnswersTest {
     }
 
     @Test
-    void joinersStayAndTheLineBreaksOfWordAreKept() {
+    void zeroWidthJoinersAndLineBreaksFromMicrosoftWordAreKept() {
         assertThat(complete(required, "{'a':'\ufeff\u00a0Ana 👩\u200d🔬\\u000bdos\\ttres\u200b'}")
                         .data()
                         .path("a")
@@ -87,7 +87,7 @@ class TextAnswersTest {
     }
 
     @Test
-    void anOrganisationIsNotCalledByATaxIdWithAWrongDigit() {
+    void anOrganisationFieldRejectsATaxIdWithAWrongCheckDigit() {
         FormSchema schema = form("{'type':'textfield','key':'a','label':'A','properties':{'holds':'organisation'}}");
 
         assertThat(errors(complete(schema, "{'a':'901900693-9'}"))).containsExactly("a pattern");
@@ -135,7 +135,7 @@ class TextAnswersTest {
     }
 
     @Test
-    void theSchemaHandedOutStatesTheLongestLength() {
+    void theExportedSchemaStatesTheDefaultMaxLength() {
         FormSchema schema = form(
                 "{'type':'textfield','key':'a','label':'A'}",
                 "{'type':'group','id':'g','label':'G','components':[{'type':'textarea','key':'b','label':'B'}]}");

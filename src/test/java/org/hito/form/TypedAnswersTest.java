@@ -63,7 +63,7 @@ class TypedAnswersTest {
                 "$ 0;0",
                 "1'234.567,89;1234567.89"
             })
-    void soAreMillionsAndCents(String typed, String amount) {
+    void millionsAndCentsAreParsed(String typed, String amount) {
         assertThat(kept(PESOS, typed(PESOS, typed))).hasToString("{\"amount\":" + amount + "}");
     }
 
@@ -80,7 +80,7 @@ class TypedAnswersTest {
                 "mucho",
                 "1500 2.5 x"
             })
-    void whatCouldMeanAnotherAmountIsRefused(String typed) {
+    void anAmbiguousAmountIsRejected(String typed) {
         ObjectNode sent = typed(PESOS, typed);
 
         assertThat(refused(PESOS, sent)).isEqualTo("Escriba solo el monto, en COP, por ejemplo 1.500.000");
@@ -88,7 +88,7 @@ class TypedAnswersTest {
     }
 
     @Test
-    void aMarkOfTheCurrencyThatIsChosenBesideIsRead() {
+    void aCurrencySymbolIsAcceptedOnlyIfItMatchesTheSelectedCurrency() {
         assertThat(kept(CHOSEN, typed(CHOSEN, "US$ 1,500.00", "money", "USD")))
                 .isEqualTo(json("{'amount':1500,'money':'USD'}"));
         assertThat(refused(CHOSEN, typed(CHOSEN, "US$ 1,500.00", "money", "COP")))
@@ -96,7 +96,7 @@ class TypedAnswersTest {
     }
 
     @Test
-    void anAmountStandsWithItsThousandsApartAndItsCurrency() {
+    void anAmountIsShownWithThousandsSeparatorsAndItsCurrency() {
         ObjectNode data = json("{'amount':1500000.5}");
 
         assertThat(view(PESOS, data, "es").value()).isEqualTo("1.500.000,50");
@@ -132,7 +132,7 @@ class TypedAnswersTest {
                 "hour;9:5;9:5",
                 "hour;temprano;temprano"
             })
-    void linesThatPeopleWriteInManyWaysAreReadToOne(String holds, String typed, String read) {
+    void differentSpellingsOfAFormattedTextAreNormalised(String holds, String typed, String read) {
         FormSchema schema = TestForms.form(
                 "{'type':'textfield','key':'amount','label':'L','properties':{'holds':'" + holds + "'}}");
 
@@ -141,7 +141,7 @@ class TypedAnswersTest {
 
     /** An API client must follow the schema exactly. */
     @Test
-    void whatIsSentAsDataIsTakenToTheLetter() {
+    void anAmountSentAsJsonMustBeANumber() {
         assertThat(errors(TestForms.complete(PESOS, "{'amount':'1.500.000'}"))).containsExactly("amount type");
         assertThat(TestForms.complete(PESOS, "{'amount':1500000}").data()).isEqualTo(json("{'amount':1500000}"));
     }

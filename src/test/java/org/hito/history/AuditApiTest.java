@@ -32,7 +32,7 @@ class AuditApiTest {
     As as;
 
     @Test
-    void refusals_are_found_by_kind_and_person() {
+    void accessDenialsCanBeFilteredByKindAndPerson() {
         Stage stage = scene.registered();
         UUID stranger = scene.person("stranger", null);
         String asked = "/api/initiatives/" + stage.initiative();
@@ -53,7 +53,7 @@ class AuditApiTest {
     }
 
     @Test
-    void days_are_both_included_and_pages_go_on_by_key() {
+    void dateFiltersAreInclusiveAndPagesUseKeysetPagination() {
         Stage stage = scene.registered();
         UUID auditor = auditor();
         String stream = "/api/audit?stream=initiative:" + stage.initiative();
@@ -73,7 +73,7 @@ class AuditApiTest {
     }
 
     @Test
-    void streams_are_named_and_verified_and_all_of_it_is_on_record() {
+    void streamsAreListedAndVerifiedAndBothActionsAreLogged() {
         Stage stage = scene.registered();
         UUID auditor = auditor();
         assertThat(streams(auditor))
@@ -92,7 +92,7 @@ class AuditApiTest {
     }
 
     @Test
-    void the_history_of_an_initiative_is_asked_by_person_kind_and_phase() {
+    void anInitiativesHistoryCanBeFilteredByPersonKindAndPhase() {
         Stage stage = scene.registered();
         scene.work(stage);
         String history = "/api/initiatives/" + stage.initiative() + "/history";
@@ -114,7 +114,7 @@ class AuditApiTest {
     }
 
     @Test
-    void nobody_but_the_auditor_comes_in() {
+    void onlyAuditorsCanUseTheAuditApi() {
         Stage stage = scene.registered();
         for (UUID other : List.of(
                 stage.director(), scene.chair(stage), scene.person("admin", "ADMINISTRATOR"), scene.adviser(stage))) {

@@ -49,7 +49,7 @@ class AuditEntryFormatterTest {
     }
 
     @Test
-    void answers_constants_and_amounts_are_words() {
+    void booleansConstantsAndAmountsAreFormattedForReading() {
         assertThat(values(
                         "project.screened",
                         Map.of("answers", Map.of("answersBottleneck", "true", "severalFirms", false))))
@@ -63,7 +63,7 @@ class AuditEntryFormatterTest {
     }
 
     @Test
-    void what_came_in_stands_before_what_was_promised() {
+    void theReceivedAmountIsListedBeforeThePledgedAmount() {
         LocaleContextHolder.setLocale(LANGUAGES.get(0));
         assertThat(reading.lines(entry("actor.contribution-received", Map.of("amount", 80000000, "moved", 30000000))))
                 .extracting(it -> it.label() + " " + it.after())
@@ -72,14 +72,14 @@ class AuditEntryFormatterTest {
 
     /** The reason is shown to every reader, not only in the technical details for auditors. */
     @Test
-    void why_a_commitment_was_not_kept_stands_with_what_was_entered() {
+    void theReasonForAnUnmetCommitmentIsNotATechnicalLine() {
         assertThat(reading.lines(entry("business.commitment-not-kept", Map.of("words", "Cerró la planta"))))
                 .singleElement()
                 .matches(it -> !it.technical() && it.after().equals("Cerró la planta"));
     }
 
     @Test
-    void what_came_of_a_vote_is_not_called_what_could_still_come_of_it() {
+    void finalAndPossibleVoteResultsHaveDifferentLabels() {
         LocaleContextHolder.setLocale(Locale.forLanguageTag("es"));
         assertThat(labels.of("council.ballot-cast", "possible[1]").words()).isEqualTo("Resultados posibles 1");
         assertThat(labels.of("council.round-closed", "possible[1]"))
@@ -88,7 +88,7 @@ class AuditEntryFormatterTest {
 
     /** Any constant used by a class that writes entries may end up in an entry, and so needs a label. */
     @Test
-    void every_constant_that_entries_hold_has_words() {
+    void everyEnumConstantInAuditEntriesHasALabel() {
         Set<String> unsaid = new TreeSet<>();
         Set<Class<?>> seen = new HashSet<>();
         for (JavaClass writing : MainClasses.read()) {

@@ -135,7 +135,7 @@ class DemonstrationAuditTextIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"es", "en"})
-    void noSentenceShowsWhatOnlyTheSystemReads(String language) throws Exception {
+    void noSentenceShowsRawTechnicalValues(String language) throws Exception {
         LocaleContextHolder.setLocale(Locale.forLanguageTag(language));
         Set<String> constants = constants();
         TreeMap<String, String> unsaid = new TreeMap<>();
@@ -155,7 +155,7 @@ class DemonstrationAuditTextIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"es", "en"})
-    void everyValueOfAnEntryHasAName(String language) {
+    void everyValueOfAnEntryHasALabel(String language) {
         LocaleContextHolder.setLocale(Locale.forLanguageTag(language));
         Set<String> unnamed = new TreeSet<>();
         entries()
@@ -173,7 +173,7 @@ class DemonstrationAuditTextIT {
      */
     @ParameterizedTest
     @ValueSource(strings = {"es", "en"})
-    void whatAnErasureRepeatsIsCalledAsItWas(String language) throws Exception {
+    void valuesListedInAnErasureEntryHaveReadableLabels(String language) throws Exception {
         LocaleContextHolder.setLocale(Locale.forLanguageTag(language));
         Set<String> constants = constants();
         Set<String> raw = new TreeSet<>();
@@ -228,7 +228,7 @@ class DemonstrationAuditTextIT {
     }
 
     @Test
-    void whatAnEntryWasWrittenByHasAName() {
+    void everyEntryReferenceHasAReadableName() {
         assertThat(entries().stream()
                         .flatMap(List::stream)
                         .map(HistoryEntry::reference)
@@ -260,7 +260,7 @@ class DemonstrationAuditTextIT {
     /** Checks one entry of each kind: it links to its subject, and never to a page that the reader may not open. */
     @ParameterizedTest
     @ValueSource(strings = {"auditor", "director", "secretary", "chair", "council1"})
-    void entriesLeadToWhatTheyTellOf(String person) {
+    void entriesLinkToTheRecordsTheyDescribe(String person) {
         UUID reader = as.view(person).id();
         Map<String, String> paths = new TreeMap<>();
         Set<String> kinds = new TreeSet<>();
@@ -337,7 +337,7 @@ class DemonstrationAuditTextIT {
 
     /** For every kind of open task, the entry for its creation uses the same caption as the task lists do now. */
     @Test
-    void theHistorySaysWhatATaskIsAboutAsListsDo() {
+    void theHistoryUsesTheSameTaskCaptionsAsTaskLists() {
         Map<String, String> opened = new HashMap<>();
         entries().forEach(stream -> told.describe(stream).stream()
                 .filter(it -> it.entry().event().equals("task.created"))
@@ -371,7 +371,7 @@ class DemonstrationAuditTextIT {
 
     /** An adviser's firm has no name of its own in the export; the adviser's institution provides it. */
     @Test
-    void noFirmOfASheetIsAnId() {
+    void theFirmColumnOfTheCsvExportShowsNoIds() {
         List<String> lines = Answer.of(
                         mvc,
                         200,
@@ -390,7 +390,7 @@ class DemonstrationAuditTextIT {
     /** The entries of a vote name neither the body that voted nor the project concerned. */
     @ParameterizedTest
     @ValueSource(strings = {"body", "project"})
-    void whatHappenedToAThingHasItsVotesAndTheirResults(String thing) {
+    void searchingByRecordFindsItsVotesAndTheirResults(String thing) {
         String rounds = " FROM council_round r JOIN council_item i ON i.id = r.item WHERE i." + thing;
         UUID id = jdbc.sql("SELECT i." + thing + rounds
                         + " IS NOT NULL AND r.status = 'CLOSED' ORDER BY r.closed_at DESC LIMIT 1")
@@ -413,7 +413,7 @@ class DemonstrationAuditTextIT {
 
     /** The director can see individual votes on the round's page, and therefore also in the project's history. */
     @Test
-    void theHistoryOfAProjectHasItsVotesForWhoeverDirects() {
+    void aProjectsHistoryShowsItsVotesToTheDirector() {
         Map<String, Object> decided = jdbc.sql(
                         """
                         SELECT i.project, n.director, r.id::text AS round FROM council_round r JOIN council_item i ON i.id = r.item
@@ -468,7 +468,7 @@ class DemonstrationAuditTextIT {
 
     /** To an auditor, an entry that is older than the previous one looks as if it was inserted later. */
     @Test
-    void noHistoryRunsBackwards() {
+    void timestampsNeverDecreaseWithinAStream() {
         List<String> back = jdbc.sql(
                         """
                         SELECT concat_ws(' ', stream, seq, event, 'of', at, 'comes after', before, 'of', since) FROM (
@@ -485,7 +485,7 @@ class DemonstrationAuditTextIT {
 
     /** A prefilled list is replaced, not padded with duplicate rows. */
     @Test
-    void noFormSaysTheSameTwice() {
+    void noFormAnswerHasDuplicateRows() {
         Set<String> twice = new TreeSet<>();
         jdbc.sql(
                         "SELECT form, data FROM inbox_entry WHERE xmin::text::bigint <= (SELECT max(xmin::text::bigint) FROM demo_part)")

@@ -23,7 +23,7 @@ class EntryKeysTest {
     private static final Pattern CONSTANT = Pattern.compile("static final String ([A-Z_]+)\\s*=\\s*\"(\\w+)\"");
 
     @Test
-    void everyKeyHasAWord() throws IOException {
+    void everyAuditEntryKeyHasALabel() throws IOException {
         Properties words = new Properties();
         try (Stream<Path> bundles = Files.list(Path.of("src/main/resources/i18n"))) {
             for (Path bundle : bundles.filter(it -> !it.toString().endsWith("_en.properties"))
@@ -56,7 +56,7 @@ class EntryKeysTest {
     }
 
     @Test
-    void bothSidesOfAChangeStandTogether() {
+    void oldAndNewValuesOfAChangeArePaired() {
         assertThat(BeforeAfterPairs.joined("actor.renamed", Map.of("earlier", "Café", "name", "Café del Norte")))
                 .isEqualTo(Map.of("name", Map.of("before", "Café", "after", "Café del Norte")));
         assertThat(BeforeAfterPairs.joined(

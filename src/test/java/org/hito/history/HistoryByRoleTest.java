@@ -63,7 +63,7 @@ class HistoryByRoleTest {
     InitiativeHistory told;
 
     @Test
-    void drafts_are_the_teams_and_the_councils_once_submitted() {
+    void theCouncilSeesDraftContentOnlyAfterSubmission() {
         Stage stage = scene.registered();
         hypothesis(stage);
         UUID auditor = scene.person("auditor", "AUDITOR");
@@ -86,7 +86,7 @@ class HistoryByRoleTest {
     }
 
     @Test
-    void a_recused_member_reads_that_it_happened_and_not_what_was_entered() {
+    void aRecusedMemberSeesEntriesButNotTheirFormData() {
         Stage stage = scene.registered();
         hypothesis(stage);
         scene.workUntilNothingWaits(stage);
@@ -105,7 +105,7 @@ class HistoryByRoleTest {
     }
 
     @Test
-    void a_recused_member_is_not_led_to_the_dossier() {
+    void aRecusedMemberHasNoLinkOrAccessToTheDossier() {
         Stage stage = scene.registered();
         scene.workUntilNothingWaits(stage);
         UUID member = members(stage).get(2);
@@ -123,7 +123,7 @@ class HistoryByRoleTest {
     }
 
     @Test
-    void a_task_for_every_member_is_one_line_on_the_page_and_leads_to_every_entry() {
+    void tasksCreatedForAllMembersAreGroupedIntoOneLineOnThePage() {
         Stage stage = scene.registered();
         scene.workUntilNothingWaits(stage);
         int members = members(stage).size();
@@ -141,7 +141,7 @@ class HistoryByRoleTest {
     }
 
     @Test
-    void an_auditor_reads_what_happened_to_a_body_and_nobody_else_does() {
+    void onlyAuditorsCanReadABodysHistory() {
         Stage stage = scene.registered();
         scene.workUntilNothingWaits(stage);
         UUID auditor = scene.person("auditor", "AUDITOR");
@@ -159,7 +159,7 @@ class HistoryByRoleTest {
     }
 
     @Test
-    void ballots_are_their_owners_until_the_round_is_over() {
+    void onlyTheVoterAndAuditorsSeeABallotUntilTheRoundCloses() {
         Stage stage = scene.registered();
         scene.workUntilNothingWaits(stage);
         List<UUID> members = members(stage);
@@ -187,7 +187,7 @@ class HistoryByRoleTest {
     }
 
     @Test
-    void who_gives_other_reasons_for_the_same_vote_has_not_voted_anew() {
+    void changingOnlyTheReasonShowsTheVoteAsUnchanged() {
         CouncilScene.Before asked = council.council(5);
         String ballot = "/api/rounds/" + council.last(asked).id() + "/ballot";
         for (String grounds : List.of("Cuesta mucho dinero", "Cuesta demasiado")) {
@@ -211,7 +211,7 @@ class HistoryByRoleTest {
     }
 
     @Test
-    void a_sheet_has_the_reasons_of_a_recusal_among_all_reasons() {
+    void theCsvExportHasARecusalRulingsReasonInItsOwnCell() {
         CouncilScene.Before asked = council.council(5);
         String recusals = "/api/rounds/" + council.last(asked).id() + "/recusals";
         api(
@@ -243,7 +243,7 @@ class HistoryByRoleTest {
     }
 
     @Test
-    void whoever_is_recused_at_the_request_of_another_is_told_and_found() {
+    void recusalEntriesNameTheChallengedMemberAndAreFoundByThatMember() {
         CouncilScene.Before asked = council.council(5);
         UUID member = asked.members().get(2);
         String name = jdbc.sql("SELECT display_name FROM person WHERE id = ?")
@@ -292,7 +292,7 @@ class HistoryByRoleTest {
     }
 
     @Test
-    void advisers_and_strangers_have_no_history() {
+    void advisersAndOutsidersCannotReadTheHistory() {
         Stage stage = scene.registered();
         UUID adviser = scene.adviser(stage);
         String path = "/initiatives/" + stage.initiative();
@@ -309,7 +309,7 @@ class HistoryByRoleTest {
     }
 
     @Test
-    void entries_tell_people_from_the_process_and_who_caused_it() {
+    void entriesDistinguishPeopleFromTheProcessAndNameWhoTriggeredIt() {
         Stage stage = scene.registered();
         String history = history(stage, stage.director());
         String username = JsonPath.<List<String>>read(history, "$.items[?(@.seq==1)].actor.username")
@@ -328,7 +328,7 @@ class HistoryByRoleTest {
     }
 
     @Test
-    void an_export_is_a_table_of_everything_its_reader_sees_and_is_on_record() {
+    void anExportContainsAllEntriesVisibleToItsReaderAndIsLogged() {
         Stage stage = scene.registered();
         scene.work(
                 stage,
@@ -351,7 +351,7 @@ class HistoryByRoleTest {
     }
 
     @Test
-    void an_auditor_verifies_and_what_an_auditor_reads_is_on_record() {
+    void onlyAuditorsVerifyTheHistoryAndOnlyTheirReadsAreLogged() {
         Stage stage = scene.registered();
         UUID auditor = scene.person("auditor", "AUDITOR");
         String path = "/initiatives/" + stage.initiative();
@@ -369,7 +369,7 @@ class HistoryByRoleTest {
     }
 
     @Test
-    void a_diagram_shows_where_the_token_is_and_opens_the_phase_that_runs() {
+    void aDiagramLinksToTheRunningPhaseAndShowsStepsByRole() {
         Stage stage = scene.registered();
         hypothesis(stage);
         String diagram = "/initiatives/" + stage.initiative() + "/diagram";
@@ -396,7 +396,7 @@ class HistoryByRoleTest {
     }
 
     @Test
-    void the_page_of_an_initiative_offers_each_reader_their_own_part() {
+    void theInitiativePageShowsTasksAndActionsByRole() {
         Stage stage = scene.registered();
         String path = "/initiatives/" + stage.initiative();
         String task = "/tasks/" + scene.open(stage).get(0).id();

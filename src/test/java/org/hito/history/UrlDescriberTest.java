@@ -38,7 +38,7 @@ class UrlDescriberTest {
     }
 
     @Test
-    void aThingIsCalledByItsNameWithThePartAndTheDay() {
+    void describesAUrlByRecordNameSubpageAndAsOfDate() {
         UUID id = UUID.randomUUID();
         Map<UUID, String> names = Map.of(id, "Construcción");
 
@@ -54,7 +54,7 @@ class UrlDescriberTest {
 
     /** A charge is described by a short name that shows whose it is, instead of by its id. */
     @Test
-    void whatHasNoHistoryIsCalledByItsKindAndWhoseItIs() {
+    void aRecordWithoutAHistoryIsDescribedByItsKindAndOwner() {
         UUID id = UUID.randomUUID();
 
         assertThat(words.describe("/charges/" + id + "/payments", Map.of(id, "Asesoría · Panadería La Espiga")))
@@ -65,7 +65,7 @@ class UrlDescriberTest {
 
     /** Those that have a history, or people, are called by it; a failed step, a token, a notice and an upload have no name. */
     @Test
-    void everyThingThatAnAddressNamesByItsIdHasAName() {
+    void everyResourceAddressedByIdHasATitle() {
         assertThat(mappings.getHandlerMethods().entrySet())
                 .filteredOn(it -> it.getValue().getBeanType().getName().startsWith("org.hito."))
                 .flatExtracting(it -> it.getKey().getPatternValues())
@@ -92,7 +92,7 @@ class UrlDescriberTest {
     }
 
     @Test
-    void everyAddressHasWords() {
+    void everyUrlHasADescription() {
         assertThat(mappings.getHandlerMethods().entrySet())
                 .filteredOn(it -> it.getValue().getBeanType().getName().startsWith("org.hito."))
                 .flatExtracting(it -> it.getKey().getPatternValues())

@@ -78,7 +78,7 @@ class RoundRaceTest {
     }
 
     @RepeatedTest(3)
-    void a_vote_and_the_closing_leave_a_vote_that_counts_or_none() {
+    void aVoteConcurrentWithClosingIsCountedOrLeftOut() {
         Before council = scene.council(5);
         scene.vote(council, 1, Vote.APPROVE);
         scene.vote(council, 2, Vote.REJECT);
@@ -115,7 +115,7 @@ class RoundRaceTest {
     }
 
     @RepeatedTest(3)
-    void a_holder_and_the_substitute_at_once_leave_one_ballot() {
+    void concurrentVotesOfHolderAndSubstituteStoreOneBallot() {
         Before council = scene.council(5, Rules.withSubstitutes(), List.of());
         UUID substitute = scene.person("suplente", null);
         scene.run(
@@ -133,7 +133,7 @@ class RoundRaceTest {
     }
 
     @RepeatedTest(3)
-    void ballots_a_recusal_and_a_ruling_at_once_end_in_one_closing() {
+    void concurrentBallotsRecusalAndRulingCloseTheRoundOnce() {
         Before council = scene.council(9);
         UUID round = scene.last(council).id();
         UUID claim = scene.as(

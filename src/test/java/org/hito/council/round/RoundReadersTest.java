@@ -50,7 +50,7 @@ class RoundReadersTest {
     As as;
 
     @Test
-    void the_grounds_of_others_stay_closed_to_a_recused_member_when_the_round_is_over() {
+    void aRecusedMemberCannotReadTheReasonsOfOthersAfterClosing() {
         Before council = scene.council(5);
         UUID recused = council.members().get(4);
         UUID round = scene.last(council).id();
@@ -66,7 +66,7 @@ class RoundReadersTest {
     }
 
     @Test
-    void why_a_member_is_recused_is_told_to_whoever_reads_the_ballots() {
+    void aRecusalReasonIsShownAfterClosingButNotToOtherRecusedMembers() {
         Before council = scene.council(6);
         UUID recused = council.members().get(5);
         UUID round = scene.last(council).id();
@@ -85,7 +85,7 @@ class RoundReadersTest {
     }
 
     @Test
-    void whoever_keeps_a_session_reads_the_rounds_on_its_agenda_and_no_others() {
+    void aSessionSecretaryReadsOnlyTheRoundsOnItsAgenda() {
         Before council = scene.council(3);
         UUID secretary = scene.secretary(council);
         UUID item = scene.strategic(council, "Sede de la feria");
@@ -105,7 +105,7 @@ class RoundReadersTest {
     }
 
     @Test
-    void a_second_call_that_is_put_off_to_a_session_is_a_second_call_there() {
+    void aSecondCallMovedToASessionRemainsASecondCall() {
         Before council = scene.council(3);
         UUID secretary = scene.secretary(council);
         scene.run(council.chair(), () -> councils.close(scene.last(council).id(), null));
@@ -119,7 +119,7 @@ class RoundReadersTest {
     }
 
     @Test
-    void a_vote_at_a_session_names_no_day_until_which_it_is_open() {
+    void aVoteInASessionShowsNoDeadline() {
         Before council = scene.council(3);
         UUID atSession = scene.as(
                 council.director(),
@@ -146,7 +146,7 @@ class RoundReadersTest {
     }
 
     @Test
-    void what_is_asked_names_a_point_once_in_each_list() {
+    void frozenTextDropsDuplicateBulletsWithinEachList() {
         assertThat(FrozenText.lines(
                         "Resumen\n• Nueve actores\n\n• Dos mercados\n• Nueve actores\nRiesgos\n• Dos mercados"))
                 .containsExactly("Resumen", "• Nueve actores", "• Dos mercados", "Riesgos", "• Dos mercados");

@@ -43,7 +43,7 @@ class RoundWebTest {
     MovableClock clock;
 
     @Test
-    void a_round_tells_who_has_voted_but_not_what_while_it_is_open() {
+    void anOpenRoundShowsWhoHasVotedButNotHow() {
         Before council = scene.council(3);
         String ballot = json(200, as(council.chair(), put(path(council) + "/ballot"), APPROVE));
         assertThat(JsonPath.<List<String>>read(ballot, "$.roll[?(@.mine==true)].ballot.vote"))
@@ -62,7 +62,7 @@ class RoundWebTest {
     }
 
     @Test
-    void a_task_tells_what_is_voted_on() {
+    void aVotingTaskHasTheItemTitleAsItsSubject() {
         Before council = scene.council(3);
         String title = scene.last(council).item().title();
         scene.strategic(council, "Sede de la feria");
@@ -78,7 +78,7 @@ class RoundWebTest {
     }
 
     @Test
-    void a_ballot_is_held_against_its_form() {
+    void aBallotIsValidatedAgainstItsForm() {
         Before council = scene.council(3);
         UUID member = council.members().get(1);
         String missing = json(422, as(member, put(path(council) + "/ballot"), "{\"data\":{\"vote\":\"REJECT\"}}"));
@@ -109,7 +109,7 @@ class RoundWebTest {
     }
 
     @Test
-    void acts_open_at_any_time_are_endpoints() {
+    void recuseAdjournResumeAndCloseWorkThroughTheApi() {
         Before council = scene.council(4);
         UUID member = council.members().get(1);
         String recused =
@@ -146,7 +146,7 @@ class RoundWebTest {
     }
 
     @Test
-    void whoever_is_recused_reads_the_text_of_no_round_of_the_item() {
+    void aRecusedMemberCannotReadTheTextOfAnyRoundOfTheItem() {
         Before council = scene.council(4);
         UUID member = council.members().get(1);
         String first = path(council);
@@ -164,7 +164,7 @@ class RoundWebTest {
     }
 
     @Test
-    void nothing_but_what_an_act_takes_comes_with_it() {
+    void commandsRejectUnknownFields() {
         Before council = scene.council(4);
         String round = path(council);
         UUID chair = council.chair();
@@ -189,7 +189,7 @@ class RoundWebTest {
     }
 
     @Test
-    void a_day_to_come_is_asked_for_and_today_is_one_in_utc_and_here() {
+    void pastDatesAreRejectedButLocalTodayIsAcceptedAfterUtcMidnight() {
         ZonedDateTime evening = ZonedDateTime.of(2027, 3, 10, 22, 0, 0, 0, ZoneId.of("America/Bogota"));
         clock.moveTo(evening.toInstant());
         Before council = scene.council(3);
@@ -220,7 +220,7 @@ class RoundWebTest {
     }
 
     @Test
-    void rounds_exist_for_those_who_may_see_them_only() {
+    void roundsAreNotFoundForUsersWhoMayNotSeeThem() {
         Before council = scene.council(3);
         UUID stranger = scene.person("stranger", null);
         for (UUID blind : List.of(stranger, council.admin())) {
@@ -253,7 +253,7 @@ class RoundWebTest {
     }
 
     @Test
-    void lists_of_rounds_page_by_key() {
+    void roundListsUseKeysetPagination() {
         Before council = scene.council(3);
         for (int call = 0; call < 4; call++) {
             json(200, as(council.chair(), post(path(council) + "/close"), "{}"));
@@ -268,7 +268,7 @@ class RoundWebTest {
     }
 
     @Test
-    void bodies_are_read_by_all_and_kept_by_the_administrator() {
+    void membersReadBodiesAndOnlyTheAdministratorChangesSeats() {
         Before council = scene.council(2);
         String body = "/api/bodies/" + council.body();
         String seen = json(200, as(council.members().get(1), get(body), null));

@@ -104,7 +104,7 @@ class SeatChangeDuringVoteTest {
     }
 
     @Test
-    void a_cast_ballot_stands_and_nobody_can_change_it() {
+    void neitherSuccessorNorFormerHolderCanChangeACastBallot() {
         scene.vote(council, 1, Vote.REJECT);
         UUID former = council.members().get(1);
         UUID successor = replace(1);
@@ -160,7 +160,7 @@ class SeatChangeDuringVoteTest {
     }
 
     @Test
-    void the_director_does_not_take_over_a_vote_on_the_own_milestone() {
+    void aDirectorWhoGetsASeatCannotVoteOnTheirOwnMilestone() {
         give(2, council.director());
 
         assertThat(ballot(403, council.director())).contains("es parte en el asunto");

@@ -78,7 +78,7 @@ class SecretBallotTest {
     Path data;
 
     @Test
-    void no_table_ever_joins_a_seat_with_its_vote() {
+    void noTableLinksASeatToItsVote() {
         Before council = scene.council(4, Rules.secretBallot(), List.of());
         UUID secretary = scene.secretary(council);
         String session = opened(council, secretary, 4);
@@ -158,7 +158,7 @@ class SecretBallotTest {
     }
 
     @Test
-    void a_recused_seat_takes_its_vote_along_and_the_chair_breaks_no_tie() {
+    void aRecusalDiscardsTheSeatsVoteAndTheChairCannotBreakATie() {
         Before council = scene.council(5, Rules.secretBallot(), List.of());
         opened(council, scene.secretary(council), 5);
         List<Vote> votes = List.of(Vote.APPROVE, Vote.APPROVE, Vote.REJECT, Vote.REJECT, Vote.APPROVE);
@@ -176,7 +176,7 @@ class SecretBallotTest {
     }
 
     @Test
-    void what_ends_without_a_decision_is_never_opened() {
+    void adjourningDestroysTheSealedVotesAndTheirKey() {
         Before council = scene.council(3, Rules.secretBallot(), List.of());
         opened(council, scene.secretary(council), 3);
         Round round = scene.last(council);
@@ -194,7 +194,7 @@ class SecretBallotTest {
     }
 
     @Test
-    void a_session_says_for_whom_the_count_waits_and_minutes_that_it_never_was() {
+    void theSessionListsMissingVotersAndMinutesReportUncountedBallotsAsDestroyed() {
         Before council = scene.council(7, Rules.secretBallot(), List.of());
         UUID secretary = scene.secretary(council);
         String session = opened(council, secretary, 5);
@@ -252,7 +252,7 @@ class SecretBallotTest {
     }
 
     @Test
-    void what_a_session_leaves_is_voted_on_in_secret_in_writing_until_all_have_voted() {
+    void anUnreachedSecretItemBecomesASecretWrittenVoteThatWaitsForAll() {
         Before council = scene.council(3, Rules.secretBallot(), List.of());
         UUID secretary = scene.secretary(council);
         String session = client.convened(secretary, withSecretMatter(secretary, council));
@@ -290,7 +290,7 @@ class SecretBallotTest {
     }
 
     @Test
-    void a_rule_that_does_not_allow_it_keeps_votes_open() {
+    void aSecretVoteIsRejectedWhenTheRuleDoesNotAllowIt() {
         Before council = scene.council(3);
         UUID secretary = scene.secretary(council);
         client.refused(
@@ -301,7 +301,7 @@ class SecretBallotTest {
     }
 
     @Test
-    void nobody_has_to_give_reasons() {
+    void aSecretBallotNeedsNoReason() {
         Before council = scene.council(3, Rules.secretBallot(), List.of());
         opened(council, scene.secretary(council), 3);
         String ballot = "/api/rounds/" + scene.last(council).id() + "/ballot";

@@ -50,7 +50,7 @@ class RuleWebTest {
     As as;
 
     @Test
-    void every_version_of_a_rule_is_read_by_all_and_made_by_the_administrator() {
+    void onlyTheAdministratorCreatesRuleVersionsAndMembersReadThem() {
         Before council = scene.council(3);
         String rules = "/api/bodies/" + council.body() + "/rules";
         String board = "{\"settings\":{\"pack\":\"commercial-code-boards\"},\"from\":\"2099-01-05\"}";
@@ -79,7 +79,7 @@ class RuleWebTest {
     }
 
     @Test
-    void a_planned_rule_that_another_replaces_before_its_day_is_told_as_never_in_force() {
+    void aPlannedRuleReplacedBeforeItsStartIsListedAsOverridden() {
         Before council = scene.council(3);
         String rules = "/api/bodies/" + council.body() + "/rules";
         json(
@@ -117,7 +117,7 @@ class RuleWebTest {
     }
 
     @Test
-    void what_a_rule_cannot_take_is_named_and_nothing_is_kept() {
+    void invalidSettingsAreRejectedAndNoVersionIsStored() {
         Before council = scene.council(3);
         String rules = "/api/bodies/" + council.body() + "/rules";
         String typo = json(422, as(council.admin(), post(rules), "{\"settings\":{\"treshold\":\"2/3\"}}"));
@@ -158,7 +158,7 @@ class RuleWebTest {
     }
 
     @Test
-    void a_seat_may_become_vacant_and_chair_and_administrator_are_told_that_the_rule_is_out_of_reach() {
+    void chairAndAdministratorAreWarnedWhenAVacancyMakesTheRuleUnreachable() {
         Before council = scene.council(3);
         String body = "/api/bodies/" + council.body();
         String page = "/bodies/" + council.body();
@@ -191,7 +191,7 @@ class RuleWebTest {
     }
 
     @Test
-    void a_body_made_with_a_rule_for_more_seats_than_it_gets_says_so() {
+    void aNewBodyWarnsWhenItsRuleNeedsMoreSeatsThanAreFilled() {
         UUID admin = scene.person("admin", "ADMINISTRATOR");
         String made = json(
                 201,
@@ -220,7 +220,7 @@ class RuleWebTest {
     }
 
     @Test
-    void a_refused_rule_stays_in_its_fields() {
+    void theFormKeepsTheValuesOfARejectedRule() {
         Before council = scene.council(3);
         String page = "/bodies/" + council.body();
         Cookie session = as.cookie(council.admin());
@@ -278,7 +278,7 @@ class RuleWebTest {
     }
 
     @Test
-    void with_ballots_at_closing_only_who_has_voted_is_told() {
+    void ballotsShownAtClosingRevealOnlyWhoHasVotedWhileOpen() {
         Before council = scene.council(5, Rules.shown(BallotsShown.AT_CLOSING), List.of());
         json(200, as(council.chair(), put(path(council) + "/ballot"), APPROVE));
         String seen = json(200, as(council.members().get(1), get(path(council)), null));
@@ -303,7 +303,7 @@ class RuleWebTest {
     }
 
     @Test
-    void with_ballots_at_once_each_is_shown_as_it_is_cast() {
+    void ballotsShownAtOnceAreVisibleAsSoonAsTheyAreCast() {
         Before council = scene.council(5, Rules.shown(BallotsShown.AT_ONCE), List.of());
         json(200, as(council.chair(), put(path(council) + "/ballot"), APPROVE));
         String seen = json(200, as(council.members().get(1), get(path(council)), null));
@@ -347,7 +347,7 @@ class RuleWebTest {
     }
 
     @Test
-    void substitutes_are_named_by_the_administrator_and_vote_by_the_interface() {
+    void theAdministratorNamesSubstitutesWhoThenVoteThroughTheApi() {
         Before council = scene.council(3, Rules.withSubstitutes(), List.of());
         UUID person = scene.person("suplente", null);
         String path = "/api/bodies/%s/seats/%s/substitute"
@@ -383,7 +383,7 @@ class RuleWebTest {
     }
 
     @Test
-    void the_sentence_of_the_page_stands_in_the_history_too_once_it_tells_no_secret() {
+    void theHistoryShowsTallyMessagesOnlyAfterTheRoundCloses() {
         Before council = scene.council(3);
         String history = "/api/initiatives/" + council.initiative() + "/history";
         json(200, as(council.chair(), put(path(council) + "/ballot"), APPROVE));

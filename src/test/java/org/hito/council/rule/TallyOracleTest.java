@@ -141,7 +141,7 @@ class TallyOracleTest {
     /** The rule's normal quorum is unreachable here, so the second call must use only its own quorum. */
     @ParameterizedTest
     @MethodSource("kinds")
-    void a_second_call_counts_as_a_first_one_whose_quorum_is_its_own(Text text) {
+    void aSecondCallIsTalliedLikeAFirstCallWithItsOwnQuorum(Text text) {
         CouncilRule first = Rolls.rule(text);
         CouncilRule rule = new CouncilRule(
                 first.pack(),
@@ -167,7 +167,7 @@ class TallyOracleTest {
 
     @ParameterizedTest
     @MethodSource("kinds")
-    void the_ballots_still_needed_are_the_fewest_that_leave_nothing_open(Text text) {
+    void ballotsStillNeededIsTheMinimumThatSettlesTheVote(Text text) {
         for (int seats = 1; seats <= 5; seats++) {
             Rolls.every(seats, IN_SESSION, body -> compareNeeded(text, body));
         }
@@ -217,7 +217,7 @@ class TallyOracleTest {
     }
 
     @Test
-    void seats_that_are_recused_or_vacant_change_nothing_but_their_own_absence() {
+    void recusedAndVacantSeatsDoNotAffectTheTally() {
         Random random = new Random(43);
         for (int round = 0; round < 5_000; round++) {
             CouncilRule rule = Rolls.rule(Rolls.someRule(random));

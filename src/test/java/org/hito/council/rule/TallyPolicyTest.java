@@ -51,7 +51,7 @@ class TallyPolicyTest {
     }
 
     @Test
-    void without_seats_nothing_is_settled_and_a_closing_lapses() {
+    void withoutEligibleSeatsThereIsNoOutcome() {
         assertThat(tally().outcome()).isNull();
         assertThat(tally(RECUSED, VACANT, RECUSED_AFTER_VOTING).outcome()).isNull();
         assertThat(tally(RECUSED).settled()).isFalse();
@@ -59,7 +59,7 @@ class TallyPolicyTest {
     }
 
     @Test
-    void abstentions_make_the_quorum_but_carry_nothing() {
+    void abstentionsCountForTheQuorumButNotAsValidVotes() {
         Tally tally = tally(ABSTAIN, ABSTAIN, ABSTAIN);
         assertThat(tally.quorum()).isTrue();
         assertThat(tally.valid()).isZero();
@@ -75,7 +75,7 @@ class TallyPolicyTest {
     }
 
     @Test
-    void the_sentences_say_what_is_missing_and_what_is_no_longer_possible() {
+    void messagesStateTheVotesNeededForQuorumAndEachOutcome() {
         assertThat(spanish(tally(APPROVE, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT)))
                 .containsExactly(
                         "Faltan 3 votos para el quórum.",
@@ -117,7 +117,7 @@ class TallyPolicyTest {
     }
 
     @Test
-    void a_count_that_the_seats_left_cannot_reach_says_so() {
+    void reportsAQuorumThatTheRemainingSeatsCannotReach() {
         CouncilRule rule = new CouncilRule("simple", new HeadCount(3), Share.HALF, false, 5);
         Tally tally = policy.tally(rule, roll(List.of(APPROVE, ABSENT, RECUSED, RECUSED)));
         assertThat(tally.quorumPossible()).isFalse();

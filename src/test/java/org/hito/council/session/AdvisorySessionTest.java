@@ -122,7 +122,7 @@ class AdvisorySessionTest {
     }
 
     @Test
-    void the_page_convenes_with_titles_alone() {
+    void thePageConvenesASessionWhoseAgendaItemsHaveOnlyTitles() {
         ObjectNode form = client.filled(director, council);
         var request = post("/bodies/" + council + "/sessions/new").param("others[0].title", "Feria");
         List.of("body", "date", "time", "minutes", "mode", "place", "secretary", "notice")
@@ -137,7 +137,7 @@ class AdvisorySessionTest {
     }
 
     @Test
-    void serving_the_advisers_does_not_open_the_promoter_council() {
+    void directorAndAdvisersCannotSeePromoterCouncilSessions() {
         String session = client.convened(scene.secretary(promoters), promoters.body());
 
         client.refused(404, director, get(session), null);
@@ -166,7 +166,7 @@ class AdvisorySessionTest {
     }
 
     @Test
-    void a_substitute_is_refused_on_every_way_in() {
+    void aSubstituteIsRejectedAtEveryEntryPoint() {
         UUID seat = bodies.seats(council).get(0).id();
         String session = client.convened(director, council);
         clock.moveTo(client.planned(session, director));

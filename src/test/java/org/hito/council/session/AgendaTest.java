@@ -55,7 +55,7 @@ class AgendaTest {
     JdbcClient jdbc;
 
     @Test
-    void what_is_heard_is_taken_up_and_ends_without_a_vote() {
+    void anInformationalItemIsOpenedAndEndsWithoutAVote() {
         Before council = scene.council(3);
         UUID secretary = scene.secretary(council);
         String session = client.convened(secretary, withReport(secretary, council));
@@ -94,7 +94,7 @@ class AgendaTest {
     }
 
     @Test
-    void pages_say_what_becomes_of_a_point_that_is_heard_or_left() {
+    void pagesAnnounceAnInformationalItemAndOmitNeedlessCarryOverWarnings() {
         Before council = scene.council(3);
         UUID secretary = scene.secretary(council);
         ObjectNode data = withReport(secretary, council).put("mode", "REMOTE");
@@ -126,7 +126,7 @@ class AgendaTest {
     }
 
     @Test
-    void what_no_session_heard_waits_for_the_next_one_and_the_usual_agenda_does_not_double_it() {
+    void itemsOfACancelledSessionCarryOverWithoutDuplicatingTheDefaultAgenda() {
         Before council = scene.council(3);
         UUID secretary = scene.secretary(council);
         String session =
@@ -144,7 +144,7 @@ class AgendaTest {
     }
 
     @Test
-    void a_body_has_other_agendas_by_name_beside_its_usual_one() throws Exception {
+    void aBodyCanHaveNamedAgendaTemplatesBesidesItsDefault() throws Exception {
         Before council = scene.council(3);
         UUID secretary = scene.secretary(council);
         client.convened(secretary, withReport(secretary, council).put("agendaName", "Extraordinaria"));
@@ -198,7 +198,7 @@ class AgendaTest {
     }
 
     @Test
-    void a_file_of_a_point_is_read_by_whoever_sees_the_session() throws Exception {
+    void anAgendaItemsFileIsReadableOnlyByThoseWhoSeeTheSession() throws Exception {
         Before council = scene.council(3);
         UUID secretary = scene.secretary(council);
         String session = client.convened(secretary, withReport(secretary, council));

@@ -48,7 +48,7 @@ class AttendanceTest {
     TransactionTemplate transaction;
 
     @Test
-    void presence_makes_the_quorum_of_a_board_and_leaving_takes_it() {
+    void aBoardsQuorumFollowsArrivalsAndDepartures() {
         Before council = scene.council(5, RulePack.COMMERCIAL_CODE_BOARDS.rule(), List.of());
         UUID item = inSession(council);
         assertThat(scene.last(item).call().inSession()).isTrue();

@@ -135,7 +135,7 @@ class BeforeTheVoteTest {
     }
 
     @Test
-    void a_vote_that_comes_too_late_keeps_its_grounds_and_leads_to_the_result() throws Exception {
+    void aLateVoteIsRejectedWithItsReasonShownAndALinkToTheResult() throws Exception {
         Before council = scene.council(3);
         String page = "/rounds/" + scene.last(council).id();
         scene.vote(council, 0, Vote.APPROVE);

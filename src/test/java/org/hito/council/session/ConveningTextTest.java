@@ -16,7 +16,7 @@ class ConveningTextTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void tellsHowABodyIsReallyConvened(boolean leaves) {
+    void namesTheChannelByWhichTheSessionWasConvened(boolean leaves) {
         SessionTexts words = words(leaves);
 
         assertThat(words.notice().contains("correo")).isEqualTo(leaves);

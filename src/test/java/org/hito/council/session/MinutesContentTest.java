@@ -125,7 +125,7 @@ class MinutesContentTest extends SessionFixture {
     }
 
     @Test
-    void a_recused_member_leaves_the_base_and_gets_no_extract() {
+    void aRecusedMemberIsNotCountedAsEligibleAndCannotReadTheExtract() {
         openVote();
         scene.run(member(3), () -> councils.recuse(scene.last(council).id(), "Somos proveedores"));
         vote(Vote.APPROVE, member(0), member(1), member(2), substitute);
@@ -161,7 +161,7 @@ class MinutesContentTest extends SessionFixture {
         "RETURN, Devuelto para ajustes con tres votos por la devolución",
         "REJECT, Rechazado con tres votos en contra"
     })
-    void a_proposed_condition_stays_whatever_wins(Vote majority, String decision) {
+    void aProposedConditionIsRecordedEvenIfNotAdopted(Vote majority, String decision) {
         openVote();
         vote(Vote.APPROVE_WITH_CONDITIONS, member(3));
         vote(majority, member(0), member(1), member(2));
@@ -174,7 +174,7 @@ class MinutesContentTest extends SessionFixture {
     }
 
     @Test
-    void a_condition_of_a_secret_ballot_stays_without_its_author() {
+    void aConditionFromASecretBallotIsRecordedWithoutItsAuthor() {
         session = client.convened(secretary, council.body());
         send(200, secretary, session + "/agenda", "{'points':[{'number':1,'secret':true}]}");
         start("IN_PERSON");
@@ -314,7 +314,7 @@ class MinutesContentTest extends SessionFixture {
     }
 
     @Test
-    void a_statement_that_the_secretary_types_is_the_members() {
+    void aStatementTypedByTheSecretaryIsAttributedToTheMember() {
         session = client.convened(secretary, council.body());
         start("IN_PERSON");
         String remark = "{'text':'Me opongo','member':'%s'}";
@@ -329,7 +329,7 @@ class MinutesContentTest extends SessionFixture {
     }
 
     @Test
-    void a_signature_never_reads_true() {
+    void signingWithTrueStoresTheDefaultStatement() {
         openVote();
         String minutes = close(member(0));
         send(200, member(0), minutes + "/approve", "{}");

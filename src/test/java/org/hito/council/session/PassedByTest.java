@@ -54,7 +54,7 @@ class PassedByTest {
     As as;
 
     @Test
-    void ballots_that_a_written_vote_keeps_after_a_session_agree_with_their_history() {
+    void ballotsCarriedOverFromASessionMatchTheAuditLog() {
         Before council = scene.council(5);
         UUID secretary = scene.secretary(council);
         scene.vote(council, 1, Vote.REJECT);
@@ -81,7 +81,7 @@ class PassedByTest {
     }
 
     @Test
-    void what_is_told_of_a_session_goes_with_it() {
+    void sessionRemindersDisappearOnceTheyNoLongerApply() {
         Before council = scene.council(3);
         UUID secretary = scene.secretary(council);
         String session = client.convened(secretary, council.body());
@@ -96,7 +96,7 @@ class PassedByTest {
     }
 
     @Test
-    void a_day_that_is_over_is_told_as_over() {
+    void anExpiredDeadlineToResumeIsShownAsExpired() {
         Before council = scene.council(3);
         scene.run(council.chair(), () -> councils.adjourn(scene.last(council).id(), "Falta un estudio", null));
         assertThat(page(council.chair(), "/")).contains("a más tardar el").doesNotContain("El plazo para retomarlo");

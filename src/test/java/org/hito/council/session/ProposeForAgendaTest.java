@@ -43,7 +43,7 @@ class ProposeForAgendaTest {
     As as;
 
     @Test
-    void what_the_director_proposes_the_secretary_takes() throws Exception {
+    void theSecretaryAddsTheDirectorsProposalToTheAgenda() throws Exception {
         Before council = scene.council(3, Rules.notice(0), List.of());
         UUID secretary = scene.secretary(council);
         String propose = AHEAD + "/" + council.item() + "/propose";
@@ -127,7 +127,7 @@ class ProposeForAgendaTest {
     }
 
     @Test
-    void whoever_proposed_it_thinks_better_of_it() throws Exception {
+    void theProposerCanWithdrawAProposal() throws Exception {
         Before council = scene.council(3);
         String withdraw = "/api/items/" + council.item() + "/propose";
         client.refused(409, council.director(), delete(withdraw), null);

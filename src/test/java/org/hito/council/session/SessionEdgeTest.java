@@ -64,7 +64,7 @@ class SessionEdgeTest {
     MovableClock clock;
 
     @Test
-    void the_notice_of_the_rule_is_kept_and_the_first_day_is_named() {
+    void theNoticePeriodIsEnforcedAndTheErrorNamesTheEarliestDate() {
         Before council = scene.council(3);
         UUID secretary = scene.secretary(council);
         ObjectNode data = client.filled(secretary, council.body());
@@ -83,7 +83,7 @@ class SessionEdgeTest {
     }
 
     @Test
-    void the_chair_shortens_the_notice_with_grounds_where_the_rule_says_so() {
+    void theChairCanShortenTheNoticePeriodWithAReasonIfTheRuleAllows() {
         Before council = scene.council(3, Rules.shortNotice(), List.of());
         UUID secretary = scene.secretary(council);
         ObjectNode data = client.filled(council.chair(), council.body());
@@ -101,7 +101,7 @@ class SessionEdgeTest {
     }
 
     @Test
-    void the_agenda_grows_and_shrinks_until_the_session_begins_with_the_notice_of_the_rule() {
+    void agendaItemsCanBeAddedWithinTheNoticeRuleAndRemovedBeforeTheSession() {
         Before council = scene.council(3);
         UUID secretary = scene.secretary(council);
         ObjectNode data = client.filled(secretary, council.body());
@@ -140,7 +140,7 @@ class SessionEdgeTest {
     }
 
     @Test
-    void whoever_presides_does_not_keep_the_session_too() {
+    void theChairCannotAlsoBeTheSessionSecretary() {
         Before council = scene.council(3);
         UUID secretary = scene.secretary(council);
         ObjectNode data = client.filled(secretary, council.body());
@@ -159,7 +159,7 @@ class SessionEdgeTest {
     }
 
     @Test
-    void only_chair_and_secretary_convene_and_only_the_body_and_the_auditor_see() {
+    void onlyChairAndSecretaryConveneAndOnlyTheBodyAndAuditorsSeeTheSession() {
         Before council = scene.council(3);
         UUID secretary = scene.secretary(council);
         String form = "/api/forms/convene-session?body=" + council.body();
@@ -192,7 +192,7 @@ class SessionEdgeTest {
     }
 
     @Test
-    void everybody_together_needs_no_notice_and_a_part_of_them_waits_for_the_day() {
+    void aSessionStartsBeforeItsDateOnlyIfAllMembersAttend() {
         Before council = scene.council(3);
         UUID secretary = scene.secretary(council);
         String session = client.convened(secretary, council.body());
@@ -201,7 +201,7 @@ class SessionEdgeTest {
     }
 
     @Test
-    void what_is_cancelled_left_out_or_not_reached_goes_back_to_a_written_vote() {
+    void cancelledAndUnreachedItemsReturnToAWrittenVoteAndDeferredOnesWait() {
         Before council = scene.council(3);
         UUID secretary = scene.secretary(council);
         String cancelled = client.convened(secretary, council.body());
@@ -245,7 +245,7 @@ class SessionEdgeTest {
     }
 
     @Test
-    void of_two_who_close_or_open_at_once_one_wins() {
+    void onlyOneOfTwoConcurrentOpenOrCloseCommandsSucceeds() {
         Before council = scene.council(3);
         UUID secretary = scene.secretary(council);
         UUID session = client.id(begun(council, secretary, "Sede de la feria"));

@@ -78,7 +78,7 @@ class SessionMayTest {
 
     @ParameterizedTest
     @EnumSource
-    void what_may_names_succeeds_and_all_else_is_refused(State state) {
+    void actionsListedInMaySucceedAndAllOthersAreRejected(State state) {
         Before council = scene.council(3);
         UUID secretary = scene.secretary(council);
         String session = inState(state, council, secretary);

@@ -122,7 +122,7 @@ class SessionOutcomeTest {
     }
 
     @Test
-    void cancelling_opens_nothing_and_lets_a_written_vote_go_on_with_its_ballots() {
+    void cancellingResumesAWrittenVoteWithItsBallotsAndOpensNoElection() {
         Before council = scene.council(5);
         UUID secretary = scene.secretary(council);
         scene.vote(council, 1, Vote.APPROVE);
@@ -160,7 +160,7 @@ class SessionOutcomeTest {
     }
 
     @Test
-    void closing_asks_in_writing_what_can_be_and_keeps_an_election_for_the_next_session() {
+    void closingStartsWrittenVotesAndDefersAnElectionToTheNextSession() {
         Before council = scene.council(3);
         UUID secretary = scene.secretary(council);
         String session = client.convened(secretary, withElection(secretary, council));
@@ -196,7 +196,7 @@ class SessionOutcomeTest {
     }
 
     @Test
-    void a_new_date_and_place_are_one_event_and_the_next_change_is_another(@Autowired EventFeed feed) {
+    void eachMoveEmitsOneEventEvenIfDateAndPlaceBothChange(@Autowired EventFeed feed) {
         Before council = scene.council(3);
         UUID secretary = scene.secretary(council);
         String session = client.convened(secretary, council.body());

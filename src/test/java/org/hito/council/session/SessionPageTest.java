@@ -42,7 +42,7 @@ class SessionPageTest {
     As as;
 
     @Test
-    void a_warning_is_read_before_the_call_goes_out_and_the_session_moves_on_its_page() throws Exception {
+    void conveningNeedsWarningsConfirmedAndThePageReschedulesTheSession() throws Exception {
         clock.moveTo(Instant.parse("2027-05-03T15:00:00Z"));
         Before council = scene.council(3, Rules.notice(0), List.of());
         scene.secretary(council);
@@ -71,7 +71,7 @@ class SessionPageTest {
     }
 
     @Test
-    void all_that_is_wrong_with_a_call_is_told_at_once_and_hours_are_read_as_typed() throws Exception {
+    void theConveningFormShowsAllErrorsAtOnceAndAcceptsTwelveHourTimes() throws Exception {
         clock.moveTo(Instant.parse("2027-05-03T15:00:00Z"));
         Before council = scene.council(3);
         UUID secretary = scene.secretary(council);

@@ -40,7 +40,7 @@ class SessionSeatUpdaterTest extends SessionFixture {
     }
 
     @Test
-    void a_hand_stays_with_the_member_who_raised_it() {
+    void aShowOfHandsVoteStaysAttributedToTheReplacedMember() {
         begin("0", "1", "2");
         openPoint(secretary);
         send(200, secretary, session + "/items/1/show-of-hands", "{'data':{'hands':[{},{},{'vote':'APPROVE'}]}}");

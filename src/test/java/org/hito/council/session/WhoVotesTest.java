@@ -50,7 +50,7 @@ class WhoVotesTest {
     As as;
 
     @Test
-    void a_director_who_sits_for_a_member_is_no_vote_on_the_own_milestone() {
+    void aDirectorAttendingAsSubstituteHasNoVoteOnTheirOwnMilestone() {
         Before council = scene.council(5, Rules.withSubstitutes(), List.of());
         UUID secretary = scene.secretary(council);
         String seat =
@@ -95,7 +95,7 @@ class WhoVotesTest {
     }
 
     @Test
-    void whoever_keeps_a_session_goes_on_with_what_it_left_to_a_written_vote() {
+    void theSessionSecretaryKeepsAccessToAnItemMovedToAWrittenVote() {
         Before council = scene.council(3);
         UUID secretary = scene.secretary(council);
         var agenda = client.filled(secretary, council.body());
@@ -126,7 +126,7 @@ class WhoVotesTest {
     }
 
     @Test
-    void what_waits_for_its_session_is_asked_about_and_without_a_quorum_called_so() {
+    void aScheduledItemAcceptsQuestionsAndIsMarkedWhenItLacksAQuorum() {
         Before council = scene.council(5);
         UUID secretary = scene.secretary(council);
         String session = client.convened(secretary, council.body());

@@ -17,7 +17,7 @@ class ReadinessInputsTest {
     private final JsonMapper json = JsonMapper.shared();
 
     @Test
-    void nothing_entered_counts_as_nothing() {
+    void missingAnswersCountAsZeroOrFalse() {
         assertThat(PhaseReadiness.inputs(List.of(), form -> MissingNode.getInstance()))
                 .containsEntry("committedFirms", 0)
                 .containsEntry("memberKinds", 0)

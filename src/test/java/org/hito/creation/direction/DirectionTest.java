@@ -94,7 +94,7 @@ class DirectionTest {
     }
 
     @Test
-    void theTasksOfTheDirectorAreWithWhoeverStandsInUntilTheDayIsOver() throws Exception {
+    void anActingDirectorHasTheDirectorsTasksThroughTheLastDay() throws Exception {
         List<String> waiting = waiting(stage.director());
         creation.as(stage.director(), () -> {
             handle.claim(taskOf(stage.director()));
@@ -135,7 +135,7 @@ class DirectionTest {
     }
 
     @Test
-    void aSuccessorHasEverythingAndWhoeverLeftNothing() throws Exception {
+    void aSuccessorGetsAllTasksAndTheFormerDirectorLosesAccess() throws Exception {
         List<String> waiting = waiting(stage.director());
 
         assertThat(name(stage.director(), "SUCCESSOR", other, null).getStatus()).isEqualTo(200);
@@ -147,7 +147,7 @@ class DirectionTest {
     }
 
     @Test
-    void whoNamesASuccessorReadsBeforehandWhatItMeans() throws Exception {
+    void choosingASuccessorWarnsThatTheDirectorLosesAccess() throws Exception {
         String form = "/direction/new";
         String said = "Quien deja la dirección no verá más la iniciativa";
 
@@ -162,7 +162,7 @@ class DirectionTest {
     }
 
     @Test
-    void aMemberOfTheCouncilWhoDirectsLeavesTheOpenVote() throws Exception {
+    void aCouncilMemberWhoBecomesActingDirectorIsRecusedFromTheOpenVote() throws Exception {
         creation.workUntilNothingWaits(stage);
         Round round = creation.openRound(stage);
         UUID member = round.roll().get(1).holder();
@@ -183,7 +183,7 @@ class DirectionTest {
     }
 
     @Test
-    void whatCannotBeIsRefusedWithTheWayOut() throws Exception {
+    void invalidAppointmentsAreRejectedWithAnExplanation() throws Exception {
         UUID professional = creation.member(stage, "PROFESSIONAL");
         UUID adviser = creation.adviser(stage);
 
@@ -209,7 +209,7 @@ class DirectionTest {
     }
 
     @Test
-    void refusalsComeTogetherAndBeforeQuestions() throws Exception {
+    void allErrorsAreShownTogetherAndBeforeWarnings() throws Exception {
         String chair = people.find(creation.chair(stage)).orElseThrow().username();
         String member = bodies.seats(creation.initiative(stage).body()).stream()
                 .filter(it -> it.position() != Position.CHAIR && it.holder() != null)

@@ -12,7 +12,7 @@ class ClusterMapTest {
     private final ObjectNode data = JsonMapper.shared().createObjectNode();
 
     @Test
-    void inputs_stand_left_outputs_right_support_below_and_connections_join_them() {
+    void placesInputsLeftOutputsRightAndSupportBelowAndDrawsConnections() {
         component("Hilos", "INPUT", "AS_IS");
         component("Universidad", "SUPPORT", "SHOULD_BE");
         component("Vestidos", "OUTPUT", "AS_IS");
@@ -30,7 +30,7 @@ class ClusterMapTest {
     }
 
     @Test
-    void an_empty_map_is_no_picture() {
+    void emptyDataProducesNoMap() {
         assertThat(ClusterMap.of(data)).isNull();
     }
 

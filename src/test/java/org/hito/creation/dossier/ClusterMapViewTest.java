@@ -31,7 +31,7 @@ class ClusterMapViewTest {
             """);
 
     @Test
-    void what_should_be_is_missing_today_and_so_is_a_connection_of_it() {
+    void aPlannedComponentAndItsConnectionsAreMarkedAsMissing() {
         ClusterMapView map = read(null);
         assertThat(map.gaps()).isEqualTo(1);
         assertThat(map.map().lines()).extracting(map::missing).containsExactly(false, true, true);
@@ -40,7 +40,7 @@ class ClusterMapViewTest {
     }
 
     @Test
-    void a_chosen_component_fades_what_it_is_not_joined_to() {
+    void selectingAComponentFadesUnconnectedOnes() {
         ClusterMap.Box threads = read(1).chosen();
         data.withArray("links").remove(2);
         ClusterMapView map = read(1);
@@ -57,12 +57,12 @@ class ClusterMapViewTest {
     }
 
     @Test
-    void a_number_that_no_component_has_chooses_none() {
+    void anUnknownComponentNumberSelectsNothing() {
         assertThat(read(9).chosen()).isNull();
     }
 
     @Test
-    void a_dossier_without_a_map_has_nothing_to_look_around_in() {
+    void aDossierWithoutAMapHasNoView() {
         assertThat(ClusterMapView.of(dossier(), View.AS_IS, null)).isEmpty();
     }
 

@@ -60,7 +60,7 @@ class CorrectionTest {
     }
 
     @Test
-    void a_finished_step_takes_other_answers_with_a_reason_and_before_and_after_stay_on_record() {
+    void correctingAFinishedStepNeedsAReasonAndLogsOldAndNewValues() {
         scene.workUntil(stage, "assess-environment");
         assertThat(may("formulate-hypothesis")).containsExactly("correct");
         String form = "formulate-hypothesis";
@@ -84,7 +84,7 @@ class CorrectionTest {
     }
 
     @Test
-    void a_correction_takes_no_data_of_a_day_that_has_not_come() {
+    void aCorrectionRejectsAFuturePublicationDate() {
         scene.workUntil(stage, "assess-environment");
 
         String refused = correct(422, "formulate-hypothesis", it -> ((ObjectNode)
@@ -95,7 +95,7 @@ class CorrectionTest {
     }
 
     @Test
-    void the_history_tells_a_correction_in_the_words_of_the_form() {
+    void theHistoryShowsACorrectionWithTheFormsLabels() {
         scene.workUntil(stage, "identify-actors");
         correct(200, "formulate-hypothesis", it -> it.put("hypothesis", RIGHT));
         String record = by(200, stage.director(), get("/api" + initiative() + "/history?limit=200"), null);
@@ -116,7 +116,7 @@ class CorrectionTest {
     }
 
     @Test
-    void those_who_could_do_the_step_correct_it_and_nobody_else() {
+    void onlyUsersWhoMayDoAStepCanCorrectIt() {
         scene.workUntil(stage, "assess-environment");
         String form = path("formulate-hypothesis");
         by(200, member("PROFESSIONAL"), get(form), null);
@@ -129,7 +129,7 @@ class CorrectionTest {
     }
 
     @Test
-    void what_lies_before_the_council_stays_until_it_comes_back() {
+    void aSubmittedDossierCannotBeCorrectedUntilItIsReturned() {
         scene.workUntilNothingWaits(stage);
         assertThat(may("formulate-hypothesis")).isEmpty();
         by(409, stage.director(), get(path("formulate-hypothesis")), null);
@@ -139,7 +139,7 @@ class CorrectionTest {
     }
 
     @Test
-    void a_way_that_was_taken_because_of_an_answer_stands() {
+    void anAnswerThatDecidedAGatewayCannotBeChanged() {
         scene.workUntil(stage, "submit-milestone");
         String refused = correct(409, "assess-environment", it -> it.put("politicalWill", "NONE"));
         assertThat(JsonPath.<String>read(refused, "$.detail")).contains("revisión del método", "voluntad política");
@@ -149,7 +149,7 @@ class CorrectionTest {
     }
 
     @Test
-    void money_that_came_in_holds_its_promise_and_other_promises_follow() {
+    void correctionsUpdatePledgesButCannotGoBelowTheAmountReceived() {
         scene.workUntil(stage, "record-commitments");
         scene.work(stage, data -> {
             ArrayNode rows = data.putArray("commitments");
@@ -179,7 +179,7 @@ class CorrectionTest {
     }
 
     @Test
-    void an_actor_that_was_named_wrongly_is_called_right_wherever_it_stands() {
+    void correctingAParticipantsNameUpdatesItEverywhere() {
         String wrong = "Constructora Cordilera " + UUID.randomUUID();
         String right = wrong.replace("Cordilera", "Cordillera");
         identify(wrong);
@@ -197,7 +197,7 @@ class CorrectionTest {
     }
 
     @Test
-    void that_two_organisations_become_one_is_told_before_it_is_done() {
+    void aCorrectionThatMergesTwoOrganisationsWarnsFirst() {
         String typed = "Rehabilitación " + UUID.randomUUID();
         String other = "Bordados " + UUID.randomUUID();
         send(
@@ -223,7 +223,7 @@ class CorrectionTest {
     }
 
     @Test
-    void an_actor_that_is_renamed_in_the_register_is_shown_so_in_the_step() {
+    void theDossierShowsTheNewNameOfARenamedOrganisation() {
         String typed = "Hilos " + UUID.randomUUID();
         String renamed = "Hilaturas " + UUID.randomUUID();
         identify(typed);
@@ -242,7 +242,7 @@ class CorrectionTest {
     }
 
     @Test
-    void an_actor_that_was_named_by_mistake_leaves_unless_something_keeps_it() {
+    void aRemovedParticipantStaysEnrolledOnlyIfItHasACommitment() {
         String idle = "Nadie " + UUID.randomUUID();
         String committed = "Quien se comprometió " + UUID.randomUUID();
         identify(idle, committed);
@@ -283,7 +283,7 @@ class CorrectionTest {
     }
 
     @Test
-    void the_registration_is_corrected_too_and_its_name_follows_everywhere() {
+    void correctingTheRegistrationRenamesTheInitiative() {
         String name = "Cacao fino " + UUID.randomUUID();
         correct(200, "register-initiative", it -> it.put("name", name));
         assertThat(JsonPath.<String>read(by(200, stage.director(), get("/api" + initiative()), null), "$.name"))
@@ -294,7 +294,7 @@ class CorrectionTest {
     }
 
     @Test
-    void the_page_opens_with_the_answers_and_loses_nothing_that_was_typed() {
+    void theCorrectionPageIsPrefilledAndKeepsInputAfterAnError() {
         scene.workUntil(stage, "identify-actors");
         String page = initiative() + "/dossier/formulate-hypothesis/correction";
         assertThat(visit(200, get(initiative() + "/dossier"))).contains(page);

@@ -40,7 +40,7 @@ class DossierPdfTest {
     MockMvc mvc;
 
     @Test
-    void every_submission_is_a_paper_for_those_who_read_it_with_its_fingerprint_and_always_the_same() throws Exception {
+    void aSubmissionHasAReproduciblePdfWithItsFingerprintForItsReaders() throws Exception {
         Stage stage = scene.registered();
         UUID chair = scene.chair(stage);
         String path = "/initiatives/" + stage.initiative() + "/dossier";
@@ -67,7 +67,7 @@ class DossierPdfTest {
     }
 
     @Test
-    void tables_opinions_and_remarks_of_later_phases_can_be_followed_by_everybody() throws Exception {
+    void pdfsOfLaterSubmissionsIncludeEarlierRemarksAndThePhasesSteps() throws Exception {
         Stage stage = scene.registered();
         scene.advisers(stage, 2);
         scene.workUntilNothingWaits(stage);

@@ -85,7 +85,7 @@ class AdvisoryOpinionTest {
     MockMvc mvc;
 
     @Test
-    void advisersAreHeardInPersonAndTheSummaryNamesWhoGaveNone() {
+    void onlyTheAdviserCanGiveTheirOpinionAndTheSummaryNamesWhoGaveNone() {
         Stage stage = scene.registered();
         List<UUID> advisers = scene.advisers(stage, 3);
         OpinionRequest request = planned(stage);
@@ -213,7 +213,7 @@ class AdvisoryOpinionTest {
     }
 
     @Test
-    void whoLeftTheSeatAndWhoeverATaskWasHandedToAreRefused() {
+    void formerAdvisersAndOtherAssigneesCannotGiveAnOpinion() {
         Stage stage = scene.registered();
         List<UUID> advisers = scene.advisers(stage, 2);
         planned(stage);
@@ -248,7 +248,7 @@ class AdvisoryOpinionTest {
     }
 
     @Test
-    void anAdviserHasAPostInTheFirm() {
+    void seatingAnAdviserRequiresTheirPostInTheFirm() {
         Community.Council council = community.advisers(scene.registered().initiative(), 1);
         UUID next = community.person("next", null);
         UUID seat = council.seats().get(0);

@@ -182,7 +182,7 @@ class InitiativeLifeTest {
     }
 
     @Test
-    void a_diagram_shows_the_one_way_that_a_gateway_took() {
+    void aDiagramMarksOnlyTheFlowThatAGatewayTook() {
         Stage stage = scene.registered();
         scene.workUntilNothingWaits(stage);
         ProcessNode phase = processes
@@ -242,7 +242,7 @@ class InitiativeLifeTest {
     }
 
     @Test
-    void on_hold_nothing_can_be_worked_until_the_director_resumes() {
+    void tasksCannotBeCompletedOnHoldUntilTheDirectorResumes() {
         Stage stage = scene.registered();
         act(
                 stage,
@@ -353,7 +353,7 @@ class InitiativeLifeTest {
     }
 
     @Test
-    void a_phase_past_its_date_tells_director_and_chair_once_and_stops_nothing() {
+    void anOverduePhaseNotifiesDirectorAndChairOnceAndBlocksNoTask() {
         Stage stage = scene.registered();
         Job reminder = reminder(stage);
         management.executeJob(reminder.getId());

@@ -59,7 +59,7 @@ class MilestoneDatesTest {
     As as;
 
     @Test
-    void a_date_that_lets_milestones_change_places_is_refused() {
+    void aDateThatWouldReorderMilestonesIsRejected() {
         Stage stage = planned();
 
         assertThat(refused(stage, "\"phase\":\"STRATEGY\",\"planned\":\"2031-07-02\""))
@@ -72,7 +72,7 @@ class MilestoneDatesTest {
     }
 
     @Test
-    void what_would_move_is_told_before_it_does() {
+    void thePreviewListsMovedMilestonesWithoutChangingThePlan() {
         Stage stage = planned();
         String change =
                 "{\"phase\":\"STRATEGY\",\"planned\":\"2031-07-02\",\"following\":true,\"grounds\":\"Más estudios\"}";
@@ -91,7 +91,7 @@ class MilestoneDatesTest {
     }
 
     @Test
-    void the_plan_stands_as_it_is_beside_what_a_longer_phase_would_move() {
+    void simulatingALongerPhaseStillShowsTheCurrentPlannedDates() {
         Stage stage = planned();
 
         String page = Answer.of(
@@ -103,7 +103,7 @@ class MilestoneDatesTest {
     }
 
     @Test
-    void a_simulation_takes_any_number_of_days_and_shows_the_existing_delay_apart() {
+    void aSimulationAcceptsAnyPositiveDaysAndShowsTheExistingDelaySeparately() {
         Stage stage = scene.registered();
 
         for (int days : List.of(1, 7, 400)) {
@@ -136,7 +136,7 @@ class MilestoneDatesTest {
     }
 
     @Test
-    void the_notice_of_a_delay_goes_with_its_date() {
+    void aDelayNotificationIsRemovedWhenTheDateIsMoved() {
         Stage stage = delayed();
 
         move(stage, Phase.MOBILISATION, M1.plusDays(1));
@@ -145,7 +145,7 @@ class MilestoneDatesTest {
     }
 
     @Test
-    void news_grows_old_and_a_delay_does_not() {
+    void ordinaryNotificationsExpireButDelayNotificationsDoNot() {
         Stage stage = delayed();
         scene.as(stage.director(), () -> {
             inAppNotifications.put(
@@ -163,7 +163,7 @@ class MilestoneDatesTest {
     }
 
     @Test
-    void a_milestone_approved_after_the_first_plan_says_for_which_date_it_was_in_time() {
+    void anApprovedMilestoneShowsWhetherItMetTheRescheduledDate() {
         Stage stage = planned();
         assertThat(approved(stage, M1.minusDays(1))).contains("a tiempo según la fecha reprogramada, no la inicial");
         assertThat(approved(stage, M1.plusDays(20))).contains("después de lo previsto");
@@ -185,7 +185,7 @@ class MilestoneDatesTest {
     }
 
     @Test
-    void the_notice_of_a_delay_goes_when_its_milestone_is_submitted() {
+    void aDelayNotificationIsRemovedWhenTheMilestoneIsSubmitted() {
         Stage stage = delayed();
 
         scene.workUntilNothingWaits(stage);
@@ -195,7 +195,7 @@ class MilestoneDatesTest {
     }
 
     @Test
-    void what_rests_is_not_late_and_gets_its_time_back() {
+    void anInitiativeOnHoldIsNotLateAndItsDatesShiftOnResuming() {
         Stage stage = planned();
         clock.moveTo(M1.minusDays(10).atStartOfDay(java.time.ZoneOffset.UTC).toInstant());
         scene.as(stage.director(), () -> {

@@ -82,7 +82,7 @@ class NewStepWithoutCodeIT {
     }
 
     @Test
-    void it_appears_in_tasks_dossier_history_and_exports() {
+    void aNewStepAppearsInTasksDossierAndAuditLog() {
         Stage stage = scene.registered();
         scene.workUntil(stage, "ask-neighbours");
         assertThat(scene.open(stage).get(0).name()).isEqualTo("Preguntar a los vecinos");

@@ -98,7 +98,7 @@ class ReopeningTest {
     }
 
     @Test
-    void the_brief_of_the_new_vote_says_what_became_of_the_condition() {
+    void theBriefOfTheNewVoteShowsTheConditionAsLapsed() {
         Stage stage = lapsed();
 
         Brief brief = scene.as(
@@ -112,7 +112,7 @@ class ReopeningTest {
     }
 
     @Test
-    void a_rejection_closes_the_initiative_with_all_that_runs() {
+    void aRejectionClosesTheInitiativeAndEndsItsProcessesAndTasks() {
         Stage stage = lapsed();
 
         scene.council(stage, Vote.REJECT);
@@ -127,7 +127,7 @@ class ReopeningTest {
     }
 
     @Test
-    void the_vote_goes_with_an_initiative_that_is_withdrawn() {
+    void withdrawingTheInitiativeEndsTheNewVote() {
         Stage stage = lapsed();
 
         scene.as(stage.director(), () -> {

@@ -87,7 +87,7 @@ class CreationWebTest {
     }
 
     @Test
-    void what_does_not_fit_is_refused_and_nothing_is_stored() throws Exception {
+    void invalidOrUnauthorisedRegistrationsAreRejected() throws Exception {
         Stage stage = scene.registered();
         ObjectNode data = registration(stage.director(), "Nunca");
         data.put("approved", true).put("plannedM1", "2031-01-01").put("scope", "PLANETARY");
@@ -111,7 +111,7 @@ class CreationWebTest {
     }
 
     @Test
-    void a_day_that_is_over_is_refused_alike_when_registering_and_when_changing_it() throws Exception {
+    void aPastDateGivesTheSameErrorWhenRegisteringAndReplanning() throws Exception {
         Stage stage = scene.registered();
         String today = LocalDate.now(ZoneOffset.UTC).toString();
         String over = LocalDate.now(ZoneOffset.UTC).minusDays(2).toString();
@@ -141,7 +141,7 @@ class CreationWebTest {
     }
 
     @Test
-    void hold_resume_withdraw_and_plan_are_the_directors_with_grounds() throws Exception {
+    void theDirectorHoldsResumesReplansAndWithdrawsWithAReason() throws Exception {
         Stage stage = scene.registered();
         String path = "/api/initiatives/" + stage.initiative();
         String refused = api(422, stage.director(), post(path + "/hold"), "{\"until\":\"2001-01-01\"}");
@@ -165,7 +165,7 @@ class CreationWebTest {
     }
 
     @Test
-    void nothing_stands_beside_the_data_of_a_form_or_the_grounds_of_an_act() throws Exception {
+    void unknownFieldsBesideFormDataOrAReasonAreRejected() throws Exception {
         Stage stage = scene.registered();
         String registration = json.createObjectNode()
                 .put("status", "OPERATING")
@@ -204,7 +204,7 @@ class CreationWebTest {
     }
 
     @Test
-    void a_document_is_the_councils_once_it_stands_in_something_submitted() throws Exception {
+    void theCouncilCanReadADocumentOnlyOnceItIsSubmitted() throws Exception {
         Stage stage = scene.registered();
         UUID chair = scene.chair(stage);
         String draft = scene.upload(stage);
@@ -292,7 +292,7 @@ class CreationWebTest {
     }
 
     @Test
-    void the_map_and_the_money_are_drawn_and_have_their_tables() throws Exception {
+    void theDossierPageShowsTheClusterMapAndATable() throws Exception {
         Stage stage = scene.registered();
         scene.workUntilNothingWaits(stage);
         scene.council(stage, Vote.APPROVE);

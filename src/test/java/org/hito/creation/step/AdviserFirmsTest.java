@@ -81,7 +81,7 @@ class AdviserFirmsTest {
     JdbcClient jdbc;
 
     @Test
-    void a_seat_is_for_a_firm_of_the_register_only() {
+    void onlyAnEnrolledFirmCanGetASeat() {
         Stage stage = scene.registered();
         tell(stage, "Conductores del Valle S.A.S.", ActorKind.FIRM);
         tell(stage, "Universidad del Valle", ActorKind.ACADEMIA);
@@ -121,7 +121,7 @@ class AdviserFirmsTest {
     }
 
     @Test
-    void nobody_is_seated_for_a_firm_that_left_and_the_seat_is_pointed_out() {
+    void theSeatOfAnOrganisationThatIsNoLongerAFirmIsFlaggedAndCannotBeFilled() {
         Stage stage = scene.registered();
         tell(stage, "Conductores del Valle", ActorKind.FIRM);
         tell(stage, "Mediciones Bello", ActorKind.FIRM);
@@ -168,7 +168,7 @@ class AdviserFirmsTest {
     }
 
     @Test
-    void the_design_of_the_organisation_takes_firms_of_the_cluster_and_those_still_to_be_invited() {
+    void plannedSeatsAcceptOnlyClusterFirmsAndPlaceholders() {
         Stage stage = scene.registered();
         tell(stage, "Mediciones Bello", ActorKind.FIRM);
         UUID initiative = stage.initiative();
@@ -191,7 +191,7 @@ class AdviserFirmsTest {
     }
 
     @Test
-    void an_advisory_council_is_of_an_initiative_on_every_way_in() {
+    void anAdvisoryCouncilRequiresAnInitiativeAtEveryEntryPoint() {
         UUID admin = scene.person("admin", "ADMINISTRATOR");
         String name = "Asesores de nadie " + UUID.randomUUID();
 
@@ -215,7 +215,7 @@ class AdviserFirmsTest {
     }
 
     @Test
-    void one_from_before_says_so_and_seats_nobody() {
+    void aLegacyCouncilWithoutAnInitiativeShowsAWarningAndAcceptsNoSeats() {
         UUID admin = scene.person("admin", "ADMINISTRATOR");
         UUID body = council(admin, scene.registered());
         jdbc.sql("UPDATE council_body SET initiative = NULL WHERE id = ?")
@@ -262,7 +262,7 @@ class AdviserFirmsTest {
     }
 
     @Test
-    void two_firms_with_seats_that_become_one_are_told_and_one_person_speaks_for_it() {
+    void seatsOfMergedFirmsAreFlaggedAndOnlyOneCanHaveAHolder() {
         Stage stage = scene.registered();
         String mark = UUID.randomUUID().toString().substring(0, 8);
         tell(stage, "Hilanderías " + mark, ActorKind.FIRM);

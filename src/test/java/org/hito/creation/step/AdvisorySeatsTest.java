@@ -23,14 +23,14 @@ class AdvisorySeatsTest {
     }
 
     @Test
-    void a_firm_or_a_person_named_twice_is_told_where_it_stands() {
+    void aDuplicateFirmOrPersonIsReportedOnItsRow() {
         assertThat(errors(List.of("Café S.A.", "CAFE SA", "Telas"), List.of("Ana", "Luis", "ana")))
                 .extracting(FieldError::field)
                 .containsExactly("advisorySeats[1].firm", "advisorySeats[2].holder");
     }
 
     @Test
-    void an_institution_that_is_no_firm_of_the_cluster_is_told_where_it_stands() {
+    void anInstitutionThatIsNotAClusterFirmIsReportedOnItsRow() {
         List<FieldError> errors = AdvisorySeats.errors(
                 known("Hilos", "Telas"),
                 "Empresa por invitar"::equals,

@@ -46,7 +46,7 @@ class AttachedOnceTest {
     }
 
     @Test
-    void aStudyThatStandsWithItsAnalysisIsTheEvidenceAndCanBeChosenInTheNextStep() {
+    void aFileAttachedToAnAnalysisCountsAsEvidenceAndIsOfferedInTheNextStep() {
         String study = scene.upload(stage);
         scene.work(stage, data -> {
             data.remove("evidence");
@@ -65,7 +65,7 @@ class AttachedOnceTest {
     }
 
     @Test
-    void withoutAnyFileTheEvidenceIsAskedFor() {
+    void evidenceIsRequiredWhenNoFileIsAttached() {
         assertThat(refused(data -> {
                     data.remove("evidence");
                     data.path("analyses").forEach(it -> ((ObjectNode) it).remove("document"));
@@ -74,7 +74,7 @@ class AttachedOnceTest {
     }
 
     @Test
-    void dataOfADayThatHasNotComeAreRefusedAndThoseOfTodayTaken() {
+    void aFuturePublicationDateIsRejectedAndTodayIsAccepted() {
         LocalDate today = LocalDate.now(ZoneOffset.UTC);
 
         assertThat(refused(data ->

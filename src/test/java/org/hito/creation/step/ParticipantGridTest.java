@@ -61,7 +61,7 @@ class ParticipantGridTest {
         "Bello, MACHINERY, false, Faltan datos, TO_COMPLETE",
         "'', '', true, Faltan datos, TO_COMPLETE"
     })
-    void theVerdictIsWhatSubmittingGives(
+    void thePreviewedAdmissionStatusMatchesTheSubmittedOne(
             String municipality, String link, String constituted, String verdict, Standing standing) {
         assertThat(Answer.of(mvc, 200, row("refresh", firm, municipality, link, constituted)))
                 .contains(verdict + ": 1");
@@ -139,7 +139,7 @@ class ParticipantGridTest {
     }
 
     @Test
-    void pastedRowsNameWhatTheyLoseOnceWithACount() {
+    void pastingReportsEachDroppedValueOnceWithARowCount() {
         String pasted =
                 """
                 Nombre\tEslabones de la cadena\tMunicipio

@@ -89,7 +89,7 @@ class SimulateDepartureTest {
     List<PendingActions> acts;
 
     @Test
-    void aBrokenQuorumIsForetoldAndTheVoteLapsesOnceTheSeatIsEmpty() {
+    void aLostQuorumIsPredictedAndTheVoteLapsesOnceTheSeatIsVacant() {
         Before council = scene.council(4, FOUR_HEADS, List.of());
 
         DepartureImpact departureImpact = drill(council, "ENTIDAD  3");
@@ -120,7 +120,7 @@ class SimulateDepartureTest {
     }
 
     @Test
-    void seatsThatFellSilentBeforeCountInAnOpenVoteAndWhoeverChairsLearnsOfIt() {
+    void earlierVacanciesCountInAnOpenVoteAndTheChairIsAlerted() {
         Before council = scene.council(7);
         for (int member = 1; member <= 4; member++) {
             VoteAtRisk foretold =
@@ -146,7 +146,7 @@ class SimulateDepartureTest {
     }
 
     @Test
-    void whatIsBeingVotedOnIsJudgedByThatVoteAndNotByTheRuleOfTheNext() {
+    void anOpenVoteIsSimulatedWithItsOwnRuleAndNotTheNewOne() {
         Before council = scene.council(4);
         scene.run(council.admin(), () -> councils.changeRule(council.body(), FOUR_HEADS));
 
@@ -160,7 +160,7 @@ class SimulateDepartureTest {
     }
 
     @Test
-    void aSuccessorKeepsTheQuorumOfAnOpenVoteWithinReach() {
+    void aSuccessorKeepsTheQuorumOfAnOpenVoteReachable() {
         Before council = scene.council(4, FOUR_HEADS, List.of());
         UUID next = scene.person("next", null);
         scene.run(council.admin(), () -> councils.giveSeat(council.seats().get(2), next, calendar.today()));
@@ -177,7 +177,7 @@ class SimulateDepartureTest {
     }
 
     @Test
-    void aCouncilThatCouldGoOnDecidingDoes() {
+    void aCouncilPredictedToKeepItsQuorumStillDecidesAfterTheDeparture() {
         Before council = scene.council(3);
 
         DepartureImpact departureImpact = drill(council, "Entidad 1");
@@ -197,7 +197,7 @@ class SimulateDepartureTest {
     }
 
     @Test
-    void theMoneyThatItCountsAsLostIsWhatIsMissingAfterwards() {
+    void thePredictedFundingLossMatchesTheActualWithdrawal() {
         Before council = scene.council(3);
         Contribution lost = promised(council, "Entidad 2", 300);
         promised(council, "Entidad 3", 600);
@@ -213,7 +213,7 @@ class SimulateDepartureTest {
     }
 
     @Test
-    void noRowOfTheDatabaseChanges() {
+    void theSimulationChangesNoDatabaseRow() {
         Before council = scene.council(4, FOUR_HEADS, List.of());
         promised(council, "Entidad 2", 300);
         Map<String, String> before = rows();
@@ -224,7 +224,7 @@ class SimulateDepartureTest {
     }
 
     @Test
-    void itIsForWhoeverSeesTheInitiativeAndKnowsOnlyInstitutionsThatItRestsOn() {
+    void requiresAccessToTheInitiativeAndOffersOnlyItsInstitutions() {
         Before council = scene.council(3);
         UUID stranger = scene.person("stranger", "DIRECTOR");
 

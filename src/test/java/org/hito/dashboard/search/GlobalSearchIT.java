@@ -181,7 +181,7 @@ class GlobalSearchIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"%", "_", "\\", "'; --", ":person ?", "   "})
-    void signsAreNoWildcards(String typed) throws Exception {
+    void specialCharactersAreNotWildcards(String typed) throws Exception {
         assertThat(ids("director", typed, "project")).isEmpty();
     }
 

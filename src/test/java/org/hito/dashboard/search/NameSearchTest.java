@@ -34,7 +34,7 @@ class NameSearchTest {
     JdbcClient jdbc;
 
     @Test
-    void what_begins_with_the_text_comes_first_however_many_hold_it() {
+    void prefixMatchesComeFirstEvenWhenResultsExceedTheLimit() {
         String mark = "w" + UUID.randomUUID().toString().substring(0, 8);
         for (int i = 0; i < MANY; i++) {
             named("A " + mark + " " + i);

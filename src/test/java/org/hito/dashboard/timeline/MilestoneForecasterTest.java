@@ -35,7 +35,7 @@ class MilestoneForecasterTest {
     private final WorkingDays days = new WorkingDays(calendar);
 
     @Test
-    void what_is_left_is_reckoned_at_the_usual_pace_and_later_phases_take_what_the_plan_gives_them() {
+    void remainingStepsUseTheUsualPaceAndLaterPhasesTheirPlannedDuration() {
         List<MilestoneForecast> stations = stations(Map.of(Phase.STRATEGY, 60, Phase.STRUCTURING, 5), 2, Map.of());
 
         assertThat(stations.get(0).reached()).isEqualTo(LocalDate.of(2027, 2, 12));
@@ -53,7 +53,7 @@ class MilestoneForecasterTest {
     }
 
     @Test
-    void nothing_is_expected_before_the_day_that_its_director_plans() {
+    void noForecastIsEarlierThanThePlannedDate() {
         List<MilestoneForecast> stations = stations(Map.of(Phase.STRATEGY, 20), 2, Map.of());
 
         assertThat(stations.get(1).why()).isEqualTo(ForecastBasis.PLANNED);
@@ -64,7 +64,7 @@ class MilestoneForecasterTest {
     }
 
     @Test
-    void without_like_initiatives_its_own_plan_tells_the_pace() {
+    void withoutComparableInitiativesThePlanSetsThePace() {
         MilestoneForecast running = stations(Map.of(), 12, Map.of()).get(1);
 
         assertThat(running.took())
@@ -74,7 +74,7 @@ class MilestoneForecasterTest {
     }
 
     @Test
-    void while_the_council_votes_its_last_day_is_expected() {
+    void aMilestoneInAVoteIsExpectedOnTheVotingDeadline() {
         LocalDate friday = LocalDate.of(2027, 3, 5);
         List<MilestoneForecast> stations = of(
                 InitiativeStatus.IN_CREATION,
@@ -88,7 +88,7 @@ class MilestoneForecasterTest {
     }
 
     @Test
-    void put_off_it_waits_for_the_next_session_and_has_no_day_until_one_is_called() {
+    void anAdjournedMilestoneIsExpectedAtTheNextSessionOrHasNoForecast() {
         LocalDate meets = LocalDate.of(2027, 3, 12);
         Map<Phase, Integer> usual = Map.of(Phase.STRUCTURING, 5);
 
@@ -109,7 +109,7 @@ class MilestoneForecasterTest {
     }
 
     @Test
-    void on_hold_it_goes_on_from_the_day_that_was_named_and_without_one_nobody_can_say() {
+    void onHoldTheForecastStartsFromTheResumeDateOrIsUnknown() {
         Progress progress = new Progress(4, 8, Map.of(), null);
         LocalDate monday = LocalDate.of(2027, 3, 8);
 

@@ -97,7 +97,7 @@ class AccountingImportTest {
     }
 
     @Test
-    void thePreviewShowsRefusalsAndDoubtsAndLogsNothing() {
+    void thePreviewShowsErrorsAndWarningsAndLogsNothing() {
         int closed = money.today.getYear() - 2;
         money.post(201, money.path() + "/closed-years", Map.of("year", closed));
         long logged = moneyLogged();

@@ -80,7 +80,7 @@ class ContributionWebTest {
     }
 
     @Test
-    void what_is_given_in_kind_is_measured_and_valued() {
+    void anInKindContributionHasAQuantityAndAValuation() {
         String made = record(
                 """
                 {"data":{"initiative":"%s","project":"INITIATIVE","contributor":"Universidad del Valle","source":"PRIVATE","form":"IN_KIND",
@@ -99,7 +99,7 @@ class ContributionWebTest {
     }
 
     @Test
-    void a_promise_that_does_not_come_is_withdrawn_with_reasons_and_only_before_anything_came() {
+    void aPledgeCanBeWithdrawnWithAReasonOnlyBeforeAnyReceipt() {
         String gone = id(record(cash("Se Arrepintió", "7")));
         send(422, post(path(gone, "/withdraw")), "{}");
         send(200, post(path(gone, "/withdraw")), "{\"grounds\":\"Cambió de prioridades\"}");
@@ -137,7 +137,7 @@ class ContributionWebTest {
     }
 
     @Test
-    void the_team_records_auditors_read_and_nobody_else_knows() {
+    void theTeamWritesAuditorsReadAndOthersCannotSeeAContribution() {
         String id = id(record(cash("Entidad Visible", "10")));
         UUID member = scene.chair(stage);
         UUID auditor = community.person("auditor", "AUDITOR");

@@ -64,7 +64,7 @@ class PhaseContributionsTest {
     }
 
     @Test
-    void the_same_data_again_change_nothing() {
+    void resubmittingTheSameDataChangesNothing() {
         secured(told("Alcaldía", 100, ContributionStatus.PROMISED), told("Cámara", 50, ContributionStatus.RECEIVED));
         List<Contribution> first = contributions.of(stage.initiative());
         List<String> trail = scene.trail(stage);
@@ -80,7 +80,7 @@ class PhaseContributionsTest {
     }
 
     @Test
-    void rework_corrects_amounts_receipts_and_drops_what_is_no_longer_named() {
+    void reworkUpdatesAmountsAndReceiptsAndDropsRemovedContributions() {
         secured(told("Alcaldía", 100, ContributionStatus.RECEIVED), told("Cámara", 50, ContributionStatus.PROMISED));
         UUID alcaldia = contributions.of(stage.initiative()).get(0).id();
 
@@ -99,7 +99,7 @@ class PhaseContributionsTest {
     }
 
     @Test
-    void moneyOfThePastKeepsItsDate() {
+    void aPastContributionKeepsItsDate() {
         LocalDate from = LocalDate.of(2021, 3, 1);
         secured(new PhaseContributions.SecuredResource(
                 "Alcaldía",
@@ -151,7 +151,7 @@ class PhaseContributionsTest {
     }
 
     @Test
-    void what_people_have_recorded_outlives_rework() {
+    void aContributionWithAManualReceiptSurvivesRework() {
         secured(told("Alcaldía", 100, ContributionStatus.PROMISED));
         Contribution promised = contributions.of(stage.initiative()).get(0);
         in(() -> {
@@ -183,7 +183,7 @@ class PhaseContributionsTest {
     }
 
     @Test
-    void money_of_phase_one_is_a_promise_until_phase_three_records_it() {
+    void aPhaseOnePledgeIsReplacedByThePhaseThreeAmount() {
         scene.inTransaction(() -> {
             register.register(stage.initiative(), List.of(OrganisationFacts.named("Alcaldía", ActorKind.PUBLIC_LOCAL)));
             return true;

@@ -20,7 +20,7 @@ class FundingCoverageTest {
     private static final LocalDate TODAY = LocalDate.of(2026, 6, 1);
 
     @Test
-    void counts_what_is_for_the_initiative_in_the_currency_of_the_plan() {
+    void countsOnlyInitiativeContributionsInThePlansCurrency() {
         Funding funding = Funding.of(
                 PLAN,
                 List.of(
@@ -42,7 +42,7 @@ class FundingCoverageTest {
     }
 
     @Test
-    void more_than_needed_leaves_nothing_missing_and_nothing_needed_is_covered() {
+    void aSurplusLeavesNothingMissingAndAZeroBudgetIsFullyCovered() {
         FundingCoverage much =
                 FundingCoverage.of(PLAN, List.of(given("COP", null, "10", "250", ContributionSource.LOCAL)));
         assertThat(much.missing()).isEqualByComparingTo("0");
@@ -54,7 +54,7 @@ class FundingCoverageTest {
     }
 
     @Test
-    void late_is_what_was_expected_by_a_day_that_is_over() {
+    void anUnpaidContributionIsLateFromTheDayAfterItsDueDate() {
         Contribution due = given("COP", null, "10", "5", ContributionSource.LOCAL);
 
         assertThat(due.late(LocalDate.of(2026, 5, 20))).isFalse();
@@ -66,7 +66,7 @@ class FundingCoverageTest {
     }
 
     @Test
-    void what_a_project_that_ended_did_not_get_is_promised_no_more_and_not_late() {
+    void theUnpaidPledgeOfAnEndedProjectIsNeitherPromisedNorLate() {
         Contribution gone = given("COP", UUID.randomUUID(), "500", "120", ContributionSource.LOCAL, true);
 
         Funding funding = Funding.of(null, List.of(gone), TODAY);
@@ -78,7 +78,7 @@ class FundingCoverageTest {
     }
 
     @Test
-    void a_promise_beyond_all_measure_is_no_small_percentage() {
+    void aHugePledgeDoesNotOverflowThePercentage() {
         FundingCoverage fundingCoverage = FundingCoverage.of(
                 PLAN, List.of(given("COP", null, "1000000000000000", "0", ContributionSource.LOCAL)));
 

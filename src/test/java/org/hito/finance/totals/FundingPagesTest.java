@@ -89,7 +89,7 @@ class FundingPagesTest {
     }
 
     @Test
-    void what_will_not_come_is_withdrawn_and_readers_are_offered_no_act() {
+    void theTeamCanWithdrawAContributionAndReadersGetNoActions() {
         page(302, record("Alcaldía", "10"));
         UUID made = contributions.of(stage.initiative()).get(0).id();
         UUID chair = scene.chair(stage);

@@ -41,7 +41,7 @@ class AnchorFirmsTest {
     TransactionTemplate transaction;
 
     @Test
-    void an_anchor_pulls_others_until_it_pulls_none() {
+    void anAnchorFirmIsVersionedAndEndsWhenItsLastLinkedFirmIsRemoved() {
         Stage stage = scene.registered();
         String all = "/api/initiatives/" + stage.initiative() + "/anchors";
         send(409, stage, get("/api/forms/name-anchor?initiative=" + stage.initiative()), null);

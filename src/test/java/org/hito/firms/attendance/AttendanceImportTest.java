@@ -76,7 +76,7 @@ class AttendanceImportTest {
     }
 
     @Test
-    void aFirmThatWasMarkedAtTheDoorSinceStays() {
+    void annullingAnImportKeepsAFirmThatWasCheckedInAfterwards() {
         String batch = confirm(200, upload(list.csv("Empresa\nNueva #\n")))
                 .path("import")
                 .asString();
@@ -96,7 +96,7 @@ class AttendanceImportTest {
     }
 
     @Test
-    void thePagesLeadFromTheDoorListBackToIt() throws Exception {
+    void theImportStartsFromTheCheckInListAndReturnsToIt() throws Exception {
         String door = "/encounters/" + event + "/door";
         String upload = "/encounters/" + event + "/attendance-imports";
         assertThat(scene.page(door)).contains(upload);

@@ -57,7 +57,7 @@ class CommitmentsTest {
     TransactionTemplate transaction;
 
     @Test
-    void the_director_is_asked_once_about_all_of_them() {
+    void theDirectorGetsOneTaskForAllDueCommitments() {
         Stage stage = scene.registered();
         commit(stage, CommitmentKind.TIME, CommitmentKind.MONEY);
         checks.startDueChecks();
@@ -79,7 +79,7 @@ class CommitmentsTest {
     }
 
     @Test
-    void what_the_team_has_said_is_not_asked_and_others_only_read_it() {
+    void recordingAResultEndsTheTaskAndAdvisersCanOnlyReadIt() {
         Stage stage = scene.registered();
         commit(stage, CommitmentKind.TIME);
         clock.advance(Duration.ofDays(40));
@@ -107,7 +107,7 @@ class CommitmentsTest {
     }
 
     @Test
-    void an_adviser_does_not_learn_who_failed_to_pay() {
+    void anAdviserCannotSeeWhoFailedToPay() {
         Stage stage = scene.registered();
         commit(stage, CommitmentKind.MONEY);
         String initiative = "/initiatives/" + stage.initiative();
@@ -134,7 +134,7 @@ class CommitmentsTest {
     }
 
     @Test
-    void a_correction_tells_what_it_takes_back_and_leads_there() {
+    void aCorrectionShowsThePreviousResultAndLinksToItsEntry() {
         Stage stage = scene.registered();
         commit(stage, CommitmentKind.TIME);
         String initiative = "/initiatives/" + stage.initiative();

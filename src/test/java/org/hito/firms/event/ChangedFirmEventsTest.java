@@ -83,7 +83,7 @@ class ChangedFirmEventsTest extends AuditedCommandsCheck {
     }
 
     @Test
-    void whoeverComesIsToldOfAnotherDayAndAnswersAnew() {
+    void reschedulingAsksConfirmedFirmsToAnswerAgain() {
         String path = convened(today.plusDays(20));
         scene.workOn(
                 stage, "answer-invitation", data -> data.put("reached", "YES").put("coming", "YES"));
@@ -114,7 +114,7 @@ class ChangedFirmEventsTest extends AuditedCommandsCheck {
     }
 
     @Test
-    void moreFirmsAreInvitedOnce() {
+    void additionalFirmsCanBeInvitedOnlyOnce() {
         String path = convened(today.plusDays(20));
         String late = firm("Almacenes " + UUID.randomUUID());
         String guests = "{\"data\":{\"firms\":[\"" + late + "\"]}}";
@@ -125,7 +125,7 @@ class ChangedFirmEventsTest extends AuditedCommandsCheck {
     }
 
     @Test
-    void whatAFirmSaidOtherwiseIsNotedAndWhoWasInvitedByMistakeIsTakenOff() {
+    void theTeamCanRecordAFirmsAnswerOrRemoveAMistakenInvitation() {
         String path = convened(today.plusDays(20));
         String said = "{\"data\":{\"firm\":\"" + maker + "\",\"said\":\"%s\"%s}}";
 
@@ -145,7 +145,7 @@ class ChangedFirmEventsTest extends AuditedCommandsCheck {
     }
 
     @Test
-    void whoeverWouldComeIsToldThatItDoesNotTakePlace() {
+    void cancellingCreatesATaskToInformConfirmedFirms() {
         convened(today.plusDays(20));
         scene.workOn(
                 stage, "answer-invitation", data -> data.put("reached", "YES").put("coming", "YES"));
@@ -161,7 +161,7 @@ class ChangedFirmEventsTest extends AuditedCommandsCheck {
     }
 
     @Test
-    void untilItsFirstDayItIsCalledOffAndNothingIsLeftToDo() {
+    void cancellingBeforeTheFirstDayEndsThePlanningTask() {
         String path = convened(today.plusDays(20));
         scene.workOn(
                 stage, "answer-invitation", data -> data.put("reached", "YES").put("coming", "YES"));
@@ -175,7 +175,7 @@ class ChangedFirmEventsTest extends AuditedCommandsCheck {
     }
 
     @Test
-    void whatHasBegunSaysSoAndIsNotCalledOff() {
+    void aStartedEventShowsItsStatusAndCannotBeCancelled() {
         String path = convened(today);
         assertThat(page(path)).contains("En curso", "/call-off");
         send(200, post(path + "/guests"), "{\"marks\":[{\"firm\":\"" + maker + "\"}]}");
@@ -186,7 +186,7 @@ class ChangedFirmEventsTest extends AuditedCommandsCheck {
     }
 
     @Test
-    void nobodyIsCalledToWhatIsOver() {
+    void anEventCannotBeCreatedInThePast() {
         String all = "/api/initiatives/" + stage.initiative() + "/encounters";
         assertThat(send(422, post(all), convening(today.minusDays(1))))
                 .contains("\"field\":\"firstDay\"", "La fecha ya pasó");
@@ -194,7 +194,7 @@ class ChangedFirmEventsTest extends AuditedCommandsCheck {
     }
 
     @Test
-    void whatIsAheadEndsWithItsInitiative() {
+    void withdrawingTheInitiativeCancelsItsFutureEvents() {
         String path = convened(today.plusDays(20));
         String begun = convened(today);
         send(200, post(begun + "/guests"), "{\"marks\":[{\"firm\":\"" + maker + "\"}]}");
@@ -209,7 +209,7 @@ class ChangedFirmEventsTest extends AuditedCommandsCheck {
     }
 
     @Test
-    void nothingIsRecordedOfADayThatHasNotCome() {
+    void checkInsAndDealsAreRejectedBeforeTheEventStarts() {
         String path = convened(today.plusDays(20));
         String mark = "{\"marks\":[{\"firm\":\"" + maker + "\"}]}";
         assertThat(send(409, post(path + "/guests"), mark)).contains("Este evento empieza el");
@@ -218,7 +218,7 @@ class ChangedFirmEventsTest extends AuditedCommandsCheck {
     }
 
     @Test
-    void whatTookPlaceIsNotCalledOffAndAWrongSaleGoes() {
+    void anAttendedEventCannotBeCancelledAndASaleCanBeCorrectedOrRemoved() {
         String path = convened(today);
         assertThat(task("plan-meetings").due()).as("not late when it comes up").isEqualTo(calendar.endOf(today));
         send(200, post(path + "/guests"), "{\"marks\":[{\"firm\":\"" + maker + "\"}]}");
@@ -245,7 +245,7 @@ class ChangedFirmEventsTest extends AuditedCommandsCheck {
     }
 
     @Test
-    void firmsAreLeftAloneWhileTheInitiativeRests() {
+    void firmsAreNotAskedForSalesWhileTheInitiativeIsOnHold() {
         String path = convened(today);
         String id = path.substring(path.lastIndexOf('/') + 1);
         send(200, post(path + "/guests"), "{\"marks\":[{\"firm\":\"" + maker + "\"}]}");
@@ -275,7 +275,7 @@ class ChangedFirmEventsTest extends AuditedCommandsCheck {
     }
 
     @Test
-    void itStandsInTheCalendarOfWhoeverOrganisesIt() {
+    void anEventAppearsInTheOrganisersCalendarButNotAnAdvisers() {
         convened(today);
         String days = "/api/calendar?from=" + today + "&to=" + today;
         assertThat(send(200, get(days), null)).contains("\"kind\":\"ENCOUNTER\"", "Feria textil, Plaza Mayor");

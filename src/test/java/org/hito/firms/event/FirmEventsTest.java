@@ -70,7 +70,7 @@ class FirmEventsTest extends AuditedCommandsCheck {
     }
 
     @Test
-    void whoSellsIsProposedToWhoBuysAndTheTeamDecides() {
+    void sellerBuyerMeetingsAreProposedAndTheTeamCanChangeThem() {
         assertThat(scene.waiting(stage)).contains("plan-meetings", "answer-invitation");
         String form = send(200, get("/api/forms/plan-meetings?about=" + id()), null);
         assertThat(JsonPath.<List<String>>read(form, "$.data.meetings[*].one")).containsExactly(maker);
@@ -87,7 +87,7 @@ class FirmEventsTest extends AuditedCommandsCheck {
     }
 
     @Test
-    void twoPhonesAtOneDoorDoNotFight() {
+    void checkInsFromTwoDevicesKeepTheLatestAndCreateNoDuplicates() {
         String late = "{\"firm\":\"" + maker + "\",\"came\":true,\"ago\":600}";
         String name = "Sin aviso " + UUID.randomUUID();
         String guest = "{\"name\":\"" + name + "\",\"ago\":30}";
@@ -107,7 +107,7 @@ class FirmEventsTest extends AuditedCommandsCheck {
     }
 
     @Test
-    void whatCameOfItStandsByYearFirmEventAndFirmInItsOwnMoney() {
+    void salesAreTotalledByYearEventAndFirmPerCurrency() {
         String today = calendar.today().toString();
         send(
                 201,
@@ -140,7 +140,7 @@ class FirmEventsTest extends AuditedCommandsCheck {
     }
 
     @Test
-    void whatFirmsDoAmongThemselvesIsForTheTeamAndMayBeWhatOneNeeds() {
+    void anEventIsVisibleOnlyToTheTeamAndCanAnswerANeed() {
         Answer.of(mvc, 404, get(path).with(as.person(scene.registered().director())));
         Answer.of(mvc, 404, get(path).with(as.person(scene.adviser(stage))));
         assertThat(send(422, post(all()), fair("\"firstDay\":\"2199-03-02\",\"lastDay\":\"2199-03-01\"")))

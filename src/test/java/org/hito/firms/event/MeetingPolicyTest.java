@@ -22,7 +22,7 @@ class MeetingPolicyTest {
     private final Firm shop = firm(ChainLink.DISTRIBUTION);
 
     @Test
-    void whoSellsMeetsWhoBuysAndWhoNeedsMeetsWhoHas() {
+    void pairsFirmsByNeedAndByAdjacentChainLinks() {
         Firm needy = new Firm(
                 UUID.randomUUID(), ChainLink.FINAL_GOODS, List.of(new OpenNeed("Vender en Panamá", NeedArea.MARKETS)));
 
@@ -36,7 +36,7 @@ class MeetingPolicyTest {
     }
 
     @Test
-    void theMapJoinsThoseThatTheChainDoesNot() {
+    void theClusterMapPairsFirmsThatTheValueChainDoesNot() {
         Firm unknown = firm(null);
 
         assertThat(MeetingPolicy.propose(List.of(unknown, shop), Map.of(shop.id(), Set.of(unknown.id()))))
@@ -44,7 +44,7 @@ class MeetingPolicyTest {
     }
 
     @Test
-    void everybodyMeetsSomebodyBeforeAnybodyIsOverrun() {
+    void meetingsAreSpreadEvenlyAndNoFirmIsDoubleBooked() {
         List<Firm> firms = IntStream.range(0, 20)
                 .mapToObj(it -> firm(it % 2 == 0 ? ChainLink.FINAL_GOODS : ChainLink.DISTRIBUTION))
                 .toList();

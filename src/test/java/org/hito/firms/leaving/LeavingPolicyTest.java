@@ -16,13 +16,13 @@ class LeavingPolicyTest {
     private static final UUID FIRM = UUID.randomUUID();
 
     @Test
-    void a_firm_that_got_something_within_the_year_or_has_just_joined_stays() {
+    void aRecentlyServedOrNewlyJoinedFirmIsNotAtRisk() {
         assertThat(reasons(LONG_AGO, event(Kind.GOT, TODAY.minusMonths(11)))).isEmpty();
         assertThat(reasons(TODAY.minusMonths(2))).isEmpty();
     }
 
     @Test
-    void a_firm_with_nothing_for_a_year_may_leave_and_the_day_says_since_when() {
+    void aFirmUnservedForAYearIsAtRiskSinceItsLastBenefit() {
         LocalDate last = TODAY.minusYears(1);
 
         assertThat(reasons(LONG_AGO, event(Kind.GOT, last), event(Kind.GOT, last.minusYears(1))))
@@ -31,7 +31,7 @@ class LeavingPolicyTest {
     }
 
     @Test
-    void two_refusals_are_a_reason_and_one_is_none() {
+    void decliningTwiceIsARiskButDecliningOnceIsNot() {
         EngagementSignal first = event(Kind.SAID_NO, TODAY.minusMonths(5));
         EngagementSignal second = event(Kind.SAID_NO, TODAY.minusMonths(1));
 
@@ -41,7 +41,7 @@ class LeavingPolicyTest {
     }
 
     @Test
-    void the_last_word_of_a_firm_counts() {
+    void onlyTheLatestSatisfactionSignalCounts() {
         EngagementSignal bad = event(Kind.DISCONTENT, TODAY.minusMonths(3));
 
         assertThat(reasons(TODAY.minusMonths(6), bad)).containsOnlyKeys(LeavingReason.DISCONTENT);

@@ -41,7 +41,7 @@ class MarketsTest {
     TransactionTemplate transaction;
 
     @Test
-    void the_last_step_of_a_firm_in_a_market_tells_where_it_stands() {
+    void theLatestStepDeterminesAFirmsStageInAMarket() {
         Stage stage = scene.registered();
         String name = "Café " + UUID.randomUUID();
         transaction.executeWithoutResult(

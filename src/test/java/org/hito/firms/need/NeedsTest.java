@@ -52,7 +52,7 @@ class NeedsTest {
     TransactionTemplate transaction;
 
     @Test
-    void a_need_is_recorded_and_answered_or_openly_not_and_read_by_the_team_only() {
+    void aNeedIsRecordedThenAnsweredOrDeclinedAndVisibleOnlyToTheTeam() {
         Stage stage = scene.registered();
         String all = "/api/initiatives/" + stage.initiative() + "/needs";
         send(409, stage, get("/api/forms/record-need?initiative=" + stage.initiative()), null);
@@ -90,7 +90,7 @@ class NeedsTest {
     }
 
     @Test
-    void what_a_form_of_the_phases_names_is_taken_over_and_goes_with_it_unless_it_was_answered() {
+    void needsFromAPhaseFormAreReplacedOnResubmissionUnlessAnswered() {
         Stage stage = scene.registered();
         String name = "Hilos " + UUID.randomUUID();
         String firm = firm(stage, name);

@@ -53,7 +53,7 @@ class FirmNetworksTest {
     TransactionTemplate transaction;
 
     @Test
-    void members_come_and_go_and_only_a_meeting_changes_the_rules() {
+    void membersJoinAndLeaveAndOnlyAMeetingChangesTheRules() {
         Stage stage = scene.registered();
         String all = "/api/initiatives/" + stage.initiative() + "/networks";
         send(409, stage, get("/api/forms/found-network?initiative=" + stage.initiative()), null);
@@ -135,7 +135,7 @@ class FirmNetworksTest {
     }
 
     @Test
-    void aForgedNetworkIsNamed() {
+    void tamperingWithANetworkIsDetected() {
         Stage stage = scene.registered();
         String one = firm(stage);
         String two = firm(stage);

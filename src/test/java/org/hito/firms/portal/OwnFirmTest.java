@@ -108,7 +108,7 @@ class OwnFirmTest {
     }
 
     @Test
-    void it_reads_and_says_what_is_its_own() {
+    void aFirmReadsAndSubmitsItsOwnNeeds() {
         UUID rosa = invited();
         send(
                 201,
@@ -140,7 +140,7 @@ class OwnFirmTest {
     }
 
     @Test
-    void it_sees_to_what_it_is_invited_and_may_change_its_mind() {
+    void aFirmSeesItsInvitationsAndCanChangeItsAnswer() {
         UUID rosa = invited();
         String other = firm("Almacenes " + UUID.randomUUID());
         String path = "/api/encounters/"
@@ -189,7 +189,7 @@ class OwnFirmTest {
     }
 
     @Test
-    void it_reads_of_its_networks_and_commitments() {
+    void aFirmSeesItsNetworksAndCommitments() {
         UUID rosa = invited();
         send(
                 201,
@@ -218,7 +218,7 @@ class OwnFirmTest {
 
     /** Makes more requests than there are database connections, to check that each read releases its connection. */
     @Test
-    void it_can_look_as_often_as_it_likes() {
+    void aFirmAccountCanReadItsProfileRepeatedly() {
         UUID rosa = invited();
         for (int times = 0; times < 10; times++) {
             assertThat(JsonPath.<String>read(send(200, rosa, get("/api/me"), null), "$.firm.id"))
@@ -227,7 +227,7 @@ class OwnFirmTest {
     }
 
     @Test
-    void it_is_out_with_the_consent_and_forgotten_with_the_contact() {
+    void withdrawingConsentEndsAccessAndErasingTheContactErasesTheAccount() {
         UUID rosa = invited();
         send(200, stage.director(), delete("/api/contacts/" + contact + "/invitation"), null);
         send(401, rosa, get("/api/firm"), null);
@@ -253,7 +253,7 @@ class OwnFirmTest {
     }
 
     @Test
-    void only_the_director_invites_and_only_who_agreed_to_more_than_news() {
+    void anotherDirectorCannotInviteAndNewsOnlyConsentIsNotEnough() {
         UUID other = scene.registered().director();
         send(404, other, post("/api/contacts/" + contact + "/invitation"), null);
         contact = contact("NEWS");

@@ -18,19 +18,19 @@ class ReminderPolicyTest {
     private final ReminderPolicy policy = new ReminderPolicy(() -> 5, () -> 5);
 
     @Test
-    void once_before_the_last_day_and_once_after_it() {
+    void remindsOnceBeforeAndOnceAfterTheDueDate() {
         assertThat(days(policy, LONG_KNOWN, null, null)).containsExactlyElementsOf(both(-5, 0, 5, 20));
         assertThat(days(policy, LONG_KNOWN, null, -3)).containsExactlyElementsOf(both(1, 0, 5, 20));
         assertThat(days(policy, LONG_KNOWN, null, 2)).isEmpty();
     }
 
     @Test
-    void whoever_named_a_day_has_until_then() {
+    void aPromisedPaymentDatePostponesTheOverdueReminder() {
         assertThat(days(policy, LONG_KNOWN, 10, -4)).containsExactlyElementsOf(both(1, 0, 15, 20));
     }
 
     @Test
-    void nobody_is_reminded_of_what_was_recorded_a_moment_ago_nor_where_the_setting_is_zero() {
+    void aNewChargeDelaysTheReminderAndZeroSettingsDisableIt() {
         assertThat(days(policy, PAY_BY.plusDays(4), null, null)).containsExactlyElementsOf(both(-5, -6, 9, 20));
         assertThat(days(new ReminderPolicy(() -> 0, () -> 0), LONG_KNOWN, null, null))
                 .isEmpty();

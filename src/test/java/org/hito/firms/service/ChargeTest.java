@@ -141,7 +141,7 @@ class ChargeTest {
     }
 
     @Test
-    void whatIsWrongIsCorrectedAndWhatNobodyExpectsIsWrittenOffEachWithItsReason() {
+    void aChargeCanBeCorrectedOrWrittenOffWithAReason() {
         String charge = delivered("CHARGED", "");
         String path = "/api/charges/" + charge;
         String receipt = scene.upload(stage);
@@ -171,7 +171,7 @@ class ChargeTest {
     }
 
     @Test
-    void aRefusalSaysMoneyAsEverywhereElse() {
+    void anErrorMessageFormatsTheAmountWithSeparatorsAndCurrency() {
         String charge = delivered("CHARGED", "");
         String path = "/api/charges/" + charge;
         send(200, post(path + "/correction"), corrected("2000000"));
@@ -182,7 +182,7 @@ class ChargeTest {
 
     /** Otherwise the director would appear to have attempted something forbidden. */
     @Test
-    void slipsAreNoRefusalsOnRecord() {
+    void inputMistakesAreNotLoggedAsAccessDenials() {
         String charge = delivered("CHARGED", "");
         String receipt = scene.upload(stage);
         send(409, post("/api/charges/" + charge + "/correction"), corrected("1000"));
@@ -200,7 +200,7 @@ class ChargeTest {
 
     /** A receipt uploaded with a rejected amount stays stored, and would otherwise appear to belong to nothing. */
     @Test
-    void theHistorySaysForWhatAFileWasAttached() throws Exception {
+    void theHistoryNamesTheFormInWhichAFileWasAttached() throws Exception {
         String charge = delivered("CHARGED", "");
         mvc.perform(multipart("/charges/" + charge + "/payments")
                         .file(new MockMultipartFile(
@@ -221,7 +221,7 @@ class ChargeTest {
     }
 
     @Test
-    void aFreeServiceLeavesNothingDueAndAnAgreedDayHolds() {
+    void aFreeServiceHasNoChargeAndAnAgreedDueDateApplies() {
         String free = delivered("FREE", "");
         send(404, get("/api/charges/" + free), null);
         String agreed = delivered("CHARGED", "\"payBy\":\"2190-01-31\",");
@@ -237,7 +237,7 @@ class ChargeTest {
     }
 
     @Test
-    void theTeamRecordsOthersReadAndStrangersKnowNothing() {
+    void theTeamWritesAuditorsReadAndOthersCannotSeeACharge() {
         String charge = delivered("CHARGED", "");
         String receipt = scene.upload(stage);
         UUID auditor = community.person("auditor", "AUDITOR");
@@ -292,7 +292,7 @@ class ChargeTest {
     }
 
     @Test
-    void ofTwoThatRecordAllAtOnceOnePasses() throws Exception {
+    void onlyOneOfTwoConcurrentFullPaymentsSucceeds() throws Exception {
         String charge = delivered("CHARGED", "");
         String receipt = scene.upload(stage);
         CyclicBarrier barrier = new CyclicBarrier(2);

@@ -78,7 +78,7 @@ class ServiceDeliveryTest {
     }
 
     @Test
-    void the_second_request_is_refused_naming_the_first_to_somebody_who_does_not_see_its_initiative() {
+    void aRepeatedFreeServiceIsRejectedAndNamesTheFirstEvenAcrossInitiatives() {
         String one = service(first, "Curso de calidad", "QUALITY", "FREE");
         String two = service(second, "Certificación", "QUALITY", "FREE");
         send(201, first, post("/api/service-deliveries"), delivery(one, firm, "2024-03-01"));
@@ -98,7 +98,7 @@ class ServiceDeliveryTest {
     }
 
     @Test
-    void another_line_a_charge_another_firm_or_a_day_outside_the_window_is_no_second_time() {
+    void anotherLineFirmOrPeriodOrAChargedServiceIsNotARepeat() {
         String one = service(first, "Curso de calidad", "QUALITY", "FREE");
         send(201, first, post("/api/service-deliveries"), delivery(one, firm, "2022-03-01"));
 
@@ -115,7 +115,7 @@ class ServiceDeliveryTest {
     }
 
     @Test
-    void of_two_that_ask_at_once_exactly_one_passes() throws Exception {
+    void onlyOneOfTwoConcurrentFreeDeliveriesSucceeds() throws Exception {
         for (int i = 0; i < 5; i++) {
             twoInitiativesAndAFirm();
             String one = service(first, "Curso", "TRAINING", "FREE");
@@ -136,7 +136,7 @@ class ServiceDeliveryTest {
     }
 
     @Test
-    void the_council_allows_one_more_and_the_delivery_says_so() {
+    void aGrantedExceptionAllowsOneMoreDeliveryThatReferencesIt() {
         String one = service(first, "Curso", "INNOVATION", "FREE");
         String two = service(second, "Taller", "INNOVATION", "FREE");
         String today = LocalDate.now().toString();
@@ -160,7 +160,7 @@ class ServiceDeliveryTest {
     }
 
     @Test
-    void what_the_council_refuses_stays_refused_until_it_is_asked_again() {
+    void aRejectedExceptionBlocksTheDeliveryAndCanBeRequestedAgain() {
         String one = service(first, "Curso", "INNOVATION", "FREE");
         String today = LocalDate.now().toString();
         send(201, first, post("/api/service-deliveries"), delivery(one, firm, today));
@@ -175,7 +175,7 @@ class ServiceDeliveryTest {
     }
 
     @Test
-    void the_last_word_of_the_council_on_an_exception_counts_until_it_is_used() {
+    void theLatestDecisionOnAnExceptionAppliesUntilItIsUsed() {
         String one = service(first, "Curso", "INNOVATION", "FREE");
         String today = LocalDate.now().toString();
         send(201, first, post("/api/service-deliveries"), delivery(one, firm, today));
@@ -203,7 +203,7 @@ class ServiceDeliveryTest {
     }
 
     @Test
-    void the_team_records_council_and_auditors_read_and_nobody_else_knows() {
+    void theTeamWritesCouncilAndAuditorsReadAndOthersCannotSeeAService() {
         String one = service(first, "Curso", "DIGITALISATION", "FREE");
         String given = id(send(201, first, post("/api/service-deliveries"), delivery(one, firm, "2024-03-01")));
         UUID auditor = community.person("auditor", "AUDITOR");
@@ -225,7 +225,7 @@ class ServiceDeliveryTest {
     }
 
     @Test
-    void bad_data_is_refused_and_what_is_retired_is_given_no_more() {
+    void invalidDataAndDeliveriesOfARetiredServiceAreRejected() {
         String one = service(first, "Curso", "DIGITALISATION", "FREE");
         String academia =
                 id(send(201, first, post("/api/actors"), "{\"data\":{\"name\":\"Escuela\",\"kind\":\"ACADEMIA\"}}"));

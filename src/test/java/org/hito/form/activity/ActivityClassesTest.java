@@ -15,7 +15,7 @@ class ActivityClassesTest {
     }
 
     @Test
-    void wordsInAnyFormLeadToTheClass() {
+    void searchFindsAClassByCodeSynonymOrInflectedWord() {
         assertThat(found("energía")).startsWith("3511", "3512", "3513", "3514");
         assertThat(found("muebles")).startsWith("3110");
         assertThat(found("Fabricacion de MUEBLE")).containsExactly("3110");
@@ -29,7 +29,7 @@ class ActivityClassesTest {
     }
 
     @Test
-    void onlyWhatMeansOneClassStandsForIt() {
+    void resolvesOnlyTextThatMatchesExactlyOneClass() {
         assertThat(ActivityClasses.resolve("fabricación de muebles"))
                 .map(ActivityClass::code)
                 .contains("3110");
@@ -40,7 +40,7 @@ class ActivityClassesTest {
     }
 
     @Test
-    void theListIsWholeAndEachClassHasAShortName() {
+    void theListIsCompleteAndEachClassHasAShortName() {
         List<ActivityClass> all = "0123456789"
                 .chars()
                 .mapToObj(Character::toString)

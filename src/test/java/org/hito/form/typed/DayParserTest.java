@@ -48,7 +48,7 @@ class DayParserTest {
         "Segundo semestre 2025, 2025-07-01",
         "15/03/2025, 2025-03-15"
     })
-    void what_begins_in_a_period_begins_with_it(String typed, LocalDate day) {
+    void aPeriodUsedAsAStartDateGivesItsFirstDay(String typed, LocalDate day) {
         assertThat(DayParser.read(typed, DateOrder.DMY, PeriodKind.MONTH).map(DateRange::first))
                 .contains(day);
     }
@@ -66,7 +66,7 @@ class DayParserTest {
                 "3 de 2025",
                 "3er semestre 2025"
             })
-    void what_is_no_day_is_none(String typed) {
+    void textThatIsNotADateIsRejected(String typed) {
         assertThat(DayParser.read(typed, DateOrder.DMY, PeriodKind.MONTH).map(DateRange::last))
                 .isEmpty();
     }

@@ -35,7 +35,7 @@ class BallotLabelsTest {
             new StaticMessageSource());
 
     @Test
-    void an_answer_says_what_it_leads_to_and_keeps_its_value() throws IOException {
+    void voteOptionLabelsStateTheirConsequenceAndKeepTheirValue() throws IOException {
         assertThat(options(REPORT))
                 .hasSize(Vote.values().length)
                 .contains(new FormOption("REJECT", "Rechazar: la iniciativa inicia su cierre"))

@@ -70,7 +70,7 @@ class CouncilApprovalModelTest {
     }
 
     @Test
-    void asksEverySeatAtOnceAndKeepsNoCopyOfTheRoll() {
+    void createsATaskForEverySeatAndStoresNoSeatsVariable() {
         ProcessInstance approval = givenRounds(round("DECIDED", "seat-1", "seat-2"));
 
         assertThat(seatsAsked()).containsExactlyInAnyOrder("seat-1", "seat-2");
@@ -91,7 +91,7 @@ class CouncilApprovalModelTest {
     }
 
     @Test
-    void closesWhenTheRoundWasClosedByAnAct() {
+    void endsOnTheRoundClosedMessage() {
         ProcessInstance approval = givenRounds(round("DECIDED", "seat-1", "seat-2"));
 
         tell("council.round-closed");
@@ -154,7 +154,7 @@ class CouncilApprovalModelTest {
     }
 
     @Test
-    void hasEverySeatChooseWhereTheItemAsksFor() {
+    void usesTheChoiceTaskForAnElection() {
         choosing = true;
         ProcessInstance election =
                 givenRounds(round("LAPSED", "seat-1"), round("HELD", "seat-1"), round("DECIDED", "seat-1"));

@@ -65,7 +65,7 @@ class CouncilSessionModelTest {
     }
 
     @Test
-    void isClosedWhereverItStands() {
+    void closesWhileAnAgendaItemIsWaitingOrOpen() {
         ProcessInstance waiting = given();
         next(waiting, "POINT_WAITING");
         tell("council.session-closed", "ALL_TREATED");

@@ -22,7 +22,7 @@ class ManyMattersTest {
     private static final Path FORM = Path.of("forms", "council", "convene-session.form");
 
     @Test
-    void what_a_page_does_not_offer_is_not_ticked_either() throws IOException {
+    void optionsCutFromTheFormAreAlsoDeselected() throws IOException {
         List<FormOption> waiting = Stream.of("a", "b", "c")
                 .map(it -> new FormOption(it, "Asunto " + it))
                 .toList();

@@ -50,7 +50,7 @@ class MilestoneReopeningModelTest {
     }
 
     @Test
-    void endsWhenTheCouncilLetsTheMilestoneStand() {
+    void endsWhenTheCouncilApprovesTheMilestoneAgain() {
         ProcessInstance reopening = given();
         assertThat(reopening).isWaitingAt("CallActivity_ApproveMilestone");
 
@@ -83,7 +83,7 @@ class MilestoneReopeningModelTest {
     }
 
     @Test
-    void goesWithItsInitiative() {
+    void endsWhenTheInitiativeIsWithdrawn() {
         ProcessInstance reopening = given();
 
         runtimeService()

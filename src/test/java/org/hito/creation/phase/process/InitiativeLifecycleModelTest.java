@@ -134,7 +134,7 @@ class InitiativeLifecycleModelTest {
     }
 
     @Test
-    void holdsTheRunningWorkUntilItIsResumedAgainAndAgain() {
+    void canBeSuspendedAndResumedRepeatedly() {
         ProcessInstance life = register();
 
         for (int time = 1; time <= 2; time++) {
@@ -162,7 +162,7 @@ class InitiativeLifecycleModelTest {
     }
 
     @Test
-    void endsWithEverythingBelowItWhenWithdrawn() {
+    void withdrawalEndsTheProcessAndAllItsTasks() {
         ProcessInstance life = register();
         submit(life, "Mobilisation");
 

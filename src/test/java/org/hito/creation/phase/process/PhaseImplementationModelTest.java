@@ -53,7 +53,7 @@ class PhaseImplementationModelTest {
     }
 
     @Test
-    void asksWhyWhereSomethingDesignedDoesNotExist() {
+    void asksForAJustificationOfGapsAfterRework() {
         ProcessInstance phase = play.withGaps().inRound(2, "link-beneficiaries").start();
         PhaseModelDriver.work(phase, "AnswerRemarks");
         PhaseModelDriver.rework(phase, "link-beneficiaries");
@@ -64,7 +64,7 @@ class PhaseImplementationModelTest {
     }
 
     @Test
-    void noticesADelayWithoutStoppingAnything() {
+    void aDelayDoesNotInterruptTheOpenTask() {
         ProcessInstance phase = play.start();
 
         play.passPlannedDate(phase);

@@ -67,7 +67,7 @@ class PhaseMobilisationModelTest {
     }
 
     @Test
-    void noticesADelayWithoutStoppingAnything() {
+    void aDelayDoesNotInterruptTheOpenTask() {
         ProcessInstance phase = play.start();
         PhaseModelDriver.work(phase, "FormulateHypothesis");
 

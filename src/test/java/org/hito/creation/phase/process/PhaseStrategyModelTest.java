@@ -66,7 +66,7 @@ class PhaseStrategyModelTest {
     }
 
     @Test
-    void noticesADelayWithoutStoppingAnything() {
+    void aDelayDoesNotInterruptTheOpenTask() {
         ProcessInstance phase = play.start();
 
         play.passPlannedDate(phase);

@@ -64,7 +64,7 @@ class PhaseStructuringModelTest {
     }
 
     @Test
-    void asksForAJustificationOfWhatIsNotReady() {
+    void asksForAJustificationOfGaps() {
         ProcessInstance phase = play.withGaps().start();
         workAllSteps(phase);
 
@@ -85,7 +85,7 @@ class PhaseStructuringModelTest {
     }
 
     @Test
-    void noticesADelayWithoutStoppingAnything() {
+    void aDelayDoesNotInterruptTheOpenTask() {
         ProcessInstance phase = play.start();
 
         play.passPlannedDate(phase);

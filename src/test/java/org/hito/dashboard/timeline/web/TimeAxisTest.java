@@ -14,7 +14,7 @@ class TimeAxisTest {
     private final TimeAxis axis = new TimeAxis(List.of(FIRST), LocalDate.of(2027, 9, 15));
 
     @Test
-    void days_stay_within_the_picture() {
+    void datesOutsideTheAxisAreClampedToItsEnds() {
         assertThat(axis.at(FIRST.minusDays(1))).isEqualTo("0.00%");
         assertThat(axis.at(FIRST.plusDays(1))).isEqualTo("0.33%");
         assertThat(axis.at(FIRST.plusYears(1))).isEqualTo("100.00%");
@@ -22,7 +22,7 @@ class TimeAxisTest {
     }
 
     @Test
-    void a_month_whose_name_would_be_cut_keeps_its_line_alone() {
+    void aMonthWhoseLabelWouldBeCutOffHasAnUnlabelledTick() {
         assertThat(axis.ticks())
                 .hasSize(10)
                 .filteredOn(it -> !it.named())

@@ -25,7 +25,7 @@ class CommitmentCheckModelTest {
     static final ProcessEngineCoverageExtension COVERAGE = ModelEngine.coveringAllBut();
 
     @Test
-    void asksTheDirectorWhatBecameOfThem() {
+    void createsATaskForTheDirectorToCheckCommitments() {
         ProcessInstance passed = passed();
         assertThat(passed).isWaitingAt("UserTask_CheckCommitments");
         assertThat(task(passed)).hasCandidateGroup("director");
@@ -36,7 +36,7 @@ class CommitmentCheckModelTest {
     }
 
     @Test
-    void stopsAskingOnceItWasToldOnTheirPage() {
+    void endsWhenTheResultsAreRecordedOutsideTheTask() {
         ProcessInstance passed = passed();
 
         runtimeService()

@@ -59,7 +59,7 @@ class FirmEventModelTest {
     }
 
     @Test
-    void nobodyIsAskedAboutOneThatDidNotTakePlace() {
+    void aCancelledEventAsksNoFirmForSales() {
         ProcessInstance encounter = convened();
         complete(task(encounter));
 
@@ -70,7 +70,7 @@ class FirmEventModelTest {
     }
 
     @Test
-    void endsWhereItIsCalledOffOrItsInitiativeIsClosed() {
+    void endsOnTheEventEndedMessage() {
         ProcessInstance encounter = convened();
 
         runtimeService()

@@ -36,7 +36,7 @@ class FirmCallModelTest {
     }
 
     @Test
-    void asksWhatAnAnswerBrought() {
+    void asksForTheOutcomeOfAnAnsweredNeed() {
         ProcessInstance call = call("OUTCOME");
         assertThat(call).isWaitingAt("UserTask_RecordOutcome");
 
@@ -69,7 +69,7 @@ class FirmCallModelTest {
     }
 
     @Test
-    void stopsOnceItIsKnownOtherwise() {
+    void endsWhenTheFirmAnswersOutsideTheTask() {
         ProcessInstance call = call("OUTCOME");
 
         runtimeService()
