@@ -48,7 +48,7 @@ class AdministratorResetTest {
     Path data;
 
     @Test
-    void itRemovesThePasskeysShowsInTheAuditorsTaskListAndExpiresAfterAnHour() {
+    void resetRemovesPasskeysIsListedForAuditorsAndItsLinkExpiresAfterAnHour() {
         UUID admin = scene.person("solo", "ADMINISTRATOR");
         jdbc.sql(
                         """

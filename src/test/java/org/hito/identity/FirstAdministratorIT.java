@@ -78,14 +78,14 @@ class FirstAdministratorIT {
     }
 
     @Test
-    void theTokenLiesInAFileThatOnlyItsOwnerReads() throws Exception {
+    void setupTokenIsStoredInAFileThatOnlyItsOwnerCanRead() throws Exception {
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(token.file())))
                 .isEqualTo("rw-------");
         assertThat(token.read().orElseThrow()).hasSizeGreaterThanOrEqualTo(43);
     }
 
     @Test
-    void itIsMadeOnceAndTheDoorIsGone() throws Exception {
+    void firstAdministratorIsCreatedOnceAndTheSetupTokenIsDeleted() throws Exception {
         Claim claim = claim("first");
         PersonView made = first.make(claim, "10.1.0.1");
         assertThat(made.roles()).containsExactly(Role.ADMINISTRATOR);
@@ -104,7 +104,7 @@ class FirstAdministratorIT {
     }
 
     @Test
-    void thePageLeadsIn() throws Exception {
+    void setupPageCreatesAndSignsInTheAdministratorThenReturnsNotFound() throws Exception {
         mvc.perform(get("/sign-in")).andExpect(content().string(containsString("/first-administrator")));
         mvc.perform(get("/first-administrator")).andExpect(status().isOk());
         mvc.perform(post("/first-administrator")
@@ -133,7 +133,7 @@ class FirstAdministratorIT {
     }
 
     @Test
-    void peopleOfTheDemonstrationNeverEnterOutsideOfIt() {
+    void demoUsersCannotSignInOutsideDemoMode() {
         DemoPeople demo = new DemoPeople(people, jdbc, transaction, auditLog, clock);
         demo.run(null);
         assertThat(signIn.byPassword("director", "hito-demo", "10.1.0.5")).isEmpty();
@@ -144,7 +144,7 @@ class FirstAdministratorIT {
     }
 
     @Test
-    void ofTwoAtOnceOneWins() throws Exception {
+    void onlyOneConcurrentRequestCreatesTheFirstAdministrator() throws Exception {
         List<Claim> claims = IntStream.range(0, 4)
                 .mapToObj(i -> "racer" + i)
                 .map(this::claim)

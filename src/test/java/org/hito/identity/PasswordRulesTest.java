@@ -25,14 +25,14 @@ class PasswordRulesTest {
     }
 
     @Test
-    void whatBcryptDoesNotReadIsRefused() {
+    void passwordLongerThanTheBcryptLimitIsRejected() {
         assertThat(PasswordRules.check("tres tristes ñandúes ".repeat(4), "ana"))
                 .hasValueSatisfying(it -> assertThat(it.code()).isEqualTo("maxLength"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"caballo correcto batería", "tinto sin azúcar", "🏔🏔🏔 páramo frío"})
-    void wordsAreFine(String password) {
+    void passphrasesAreAccepted(String password) {
         assertThat(PasswordRules.check(password, "ana")).isEmpty();
     }
 }

@@ -71,7 +71,7 @@ class PersonRecordsTest {
     }
 
     @Test
-    void the_name_that_was_given_last_counts() {
+    void displayNameIsComparedWithTheLatestNameInTheAuditLog() {
         UUID person = added("Ana Ruiz " + mark);
         change(person, new Change("Ana Ruiz Gil " + mark, null, null, null, null));
         change(person, new Change(null, "ana." + mark + "@example.org", Set.of(Role.AUDITOR), null, null));
@@ -86,7 +86,7 @@ class PersonRecordsTest {
     }
 
     @Test
-    void whoever_comes_to_be_of_a_firm_stands_there_by_username() {
+    void movingAPersonIntoAndOutOfAFirmKeepsTheNameConsistentWithTheAuditLog() {
         String firm = "Telares " + mark;
         community.takesPart(scene.registered().initiative(), firm, ActorKind.FIRM);
         UUID person = added("Luis Gil " + mark);
@@ -180,7 +180,7 @@ class PersonRecordsTest {
      * the longer one is intact.
      */
     @Test
-    void nothing_differs_once_somebody_was_erased() {
+    void erasedPeopleStillMatchTheAuditLog() {
         List<UUID> people = List.of(added("Rosa"), added("Luz Elena " + mark), added("Luz Elena " + mark + " Gómez"));
         change(people.get(0), new Change(null, null, Set.of(Role.AUDITOR), null, null));
         people.subList(0, 2)
@@ -205,7 +205,7 @@ class PersonRecordsTest {
 
     /** The username of an account that later became a firm account may be derived from the person's name. */
     @Test
-    void what_is_recorded_while_somebody_of_a_firm_is_erased_has_no_username() {
+    void erasingAFirmUserLeavesNoUsernameInTheAuditLog() {
         String firm = "Tintes " + mark;
         community.takesPart(scene.registered().initiative(), firm, ActorKind.FIRM);
         UUID person = added("Olga Gil " + mark);
@@ -229,7 +229,7 @@ class PersonRecordsTest {
 
     /** Roles granted before the audit log recorded roles are listed in a table, and the audit log records that list in full. */
     @Test
-    void a_false_role_cannot_be_hidden_by_the_list_of_those_that_were_given_before() {
+    void forgedRoleCannotBeHiddenInTheListOfUnauditedRoles() {
         UUID person = added("Eva " + mark);
         give(person, "AUDITOR");
         assertThat(roles(person)).extracting(Difference::table).containsExactly("AUDITOR");
@@ -243,7 +243,7 @@ class PersonRecordsTest {
     }
 
     @Test
-    void a_role_that_there_is_none_of_is_named_and_keeps_nobody_from_being_called() {
+    void unknownRoleIsReportedAndThePersonStillLoads() {
         UUID person = added("Inés " + mark);
         give(person, "ADMINISTRATOR9");
         assertThat(roles(person)).extracting(Difference::table).containsExactly("ADMINISTRATOR9");

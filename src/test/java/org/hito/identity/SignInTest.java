@@ -57,7 +57,7 @@ class SignInTest {
     }
 
     @Test
-    void theHashesThatAreWrittenDownAreAsStrongAsNewOnes() {
+    void hardCodedHashesAreAsStrongAsNewHashes() {
         assertThat(List.of(SignIn.NOBODYS_HASH, DemoPeople.PASSWORD_HASH))
                 .noneMatch(passwords::upgradeEncoding)
                 .isNotEmpty()
@@ -75,7 +75,7 @@ class SignInTest {
     }
 
     @Test
-    void bytesThatBcryptDoesNotReadDoNotMakeAPassword() {
+    void passwordWithExtraBytesBeyondTheBcryptLimitDoesNotMatch() {
         String longest = "ñ".repeat(36);
         people.withPassword("long", longest);
         assertThat(signIn.byPassword("long", longest, "10.0.0.3")).isPresent();
@@ -96,7 +96,7 @@ class SignInTest {
     }
 
     @Test
-    void waitingGrowsButNeverForEver() {
+    void throttleDelayGrowsUpToFifteenMinutes() {
         noPasswordMatches();
         clock.moveTo(clock.instant());
         fail("growing", "10.0.2.1", 5);
@@ -112,7 +112,7 @@ class SignInTest {
     }
 
     @Test
-    void aStrangerElsewhereLocksNobodyOut() {
+    void failuresFromOneAddressDoNotBlockSignInFromAnother() {
         people.withPassword("victim", PASSWORD);
         fail("victim", "10.0.3.1", 5);
         assertThat(signIn.byPassword("victim", PASSWORD, "10.0.3.2")).isPresent();
@@ -129,7 +129,7 @@ class SignInTest {
     }
 
     @Test
-    void aHundredAtOnceAreAHundred() throws Exception {
+    void concurrentAttemptsCannotExceedTheLimitOfFiveFailures() throws Exception {
         clock.moveTo(clock.instant());
         ExecutorService pool = Executors.newFixedThreadPool(6);
         try {
@@ -154,7 +154,7 @@ class SignInTest {
     }
 
     @Test
-    void failuresAreOnRecordWithoutWhatWasTyped() {
+    void failedSignInsAreAuditedWithoutTheTypedText() {
         PersonView known = people.withPassword("recorded", PASSWORD);
         signIn.byPassword("recorded", "wrong-secret-typed", "10.0.6.1");
         signIn.byPassword("my-password-typed-as-name", "x", "10.0.6.1");

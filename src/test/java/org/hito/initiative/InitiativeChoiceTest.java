@@ -31,7 +31,7 @@ class InitiativeChoiceTest {
     }
 
     @Test
-    void takesTheOnlyOneAndKeepsTheOtherFilters() {
+    void singleMatchIsSelectedAndOtherFiltersAreKept() {
         assertThat(choice(List.of(COFFEE), null).urlOfSingleMatch("/projects"))
                 .contains("/projects?kind=PORTAL&initiative=" + COFFEE.id());
         assertThat(choice(List.of(COFFEE, COFFEE_TOO), COFFEE.id()).urlOfSingleMatch("/projects"))
@@ -40,7 +40,7 @@ class InitiativeChoiceTest {
     }
 
     @Test
-    void leavesItToThePersonOtherwise() {
+    void nothingIsSelectedWithoutASingleNewMatch() {
         assertThat(choice(List.of(COFFEE, COFFEE_TOO), null).urlOfSingleMatch("/projects"))
                 .isEmpty();
         assertThat(choice(List.of(), null).urlOfSingleMatch("/projects")).isEmpty();

@@ -23,7 +23,7 @@ class MilestonePlanTest {
             new CommunityCalendar(new CommunityProfile("Prueba", ZoneId.of("America/Bogota")), Clock.systemUTC()));
 
     @Test
-    void a_milestone_stands_between_its_open_neighbours() {
+    void milestoneDateIsBoundedByTheAdjacentOpenMilestones() {
         MilestonePlan plan = MilestonePlan.of(milestones(MilestoneStatus.PENDING));
 
         assertThat(plan.earliest(Phase.STRATEGY)).contains(M1);
@@ -33,7 +33,7 @@ class MilestonePlanTest {
     }
 
     @Test
-    void what_was_reached_binds_nobody() {
+    void approvedMilestoneSetsNoBoundAndCannotBeMoved() {
         MilestonePlan plan = MilestonePlan.of(milestones(MilestoneStatus.APPROVED));
 
         assertThat(plan.earliest(Phase.STRATEGY)).isEmpty();
@@ -41,7 +41,7 @@ class MilestonePlanTest {
     }
 
     @Test
-    void later_ones_follow_by_the_same_working_days_over_days_off() {
+    void laterMilestonesShiftByTheSameNumberOfWorkingDays() {
         MilestonePlan plan = MilestonePlan.of(milestones(MilestoneStatus.PENDING));
 
         List<Move> moves = plan.moved(Phase.STRATEGY, M2.plusDays(7), true, calendar);
@@ -56,7 +56,7 @@ class MilestonePlanTest {
     }
 
     @Test
-    void days_off_never_let_two_change_places() {
+    void movingAMilestoneToADayOffKeepsTheOrder() {
         LocalDate friday = LocalDate.of(2027, 6, 18);
         MilestonePlan plan = MilestonePlan.of(List.of(
                 milestone(Phase.MOBILISATION, MilestoneStatus.PENDING, friday),

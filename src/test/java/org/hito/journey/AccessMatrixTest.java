@@ -147,7 +147,7 @@ class AccessMatrixTest {
     }
 
     @Test
-    void nobodyGetsInWithoutAToken() {
+    void everyProtectedEndpointRequiresAToken() {
         List<String> wrong = new ArrayList<>();
         for (Endpoint endpoint : endpoints()) {
             Endpoint asked = endpoint.with(UUID.randomUUID().toString());
@@ -161,7 +161,7 @@ class AccessMatrixTest {
     }
 
     @Test
-    void anUnknownObjectIsRefusedToEverybody() {
+    void unknownOrMalformedIdsAreRejectedForEveryRole() {
         List<Endpoint> endpoints = endpoints().stream()
                 .filter(it -> it.takesId() && !it.path.contains("{formId}") && !it.path.contains("{definitionId}"))
                 .toList();
@@ -188,7 +188,7 @@ class AccessMatrixTest {
     }
 
     @Test
-    void aForeignInitiativeDoesNotExistOnAnyWayIn() {
+    void inaccessibleInitiativeReturnsNotFoundOnEveryEndpoint() {
         String initiative = one("SELECT id::text FROM initiative WHERE name = 'Construcción'");
         List<String> wrong = new ArrayList<>();
         for (String stranger : List.of("advisor9", "admin")) {
@@ -212,7 +212,7 @@ class AccessMatrixTest {
     }
 
     @Test
-    void anAdministratorSeesTheNameAndNothingElse() {
+    void administratorSeesAnInitiativesNameButNotItsStatusOrMilestones() {
         String initiative = one("SELECT id::text FROM initiative WHERE name = 'Construcción'");
 
         var seen =
@@ -224,7 +224,7 @@ class AccessMatrixTest {
     }
 
     @Test
-    void anotherPersonsTaskDoesNotExistOnAnyWayIn() {
+    void anotherPersonsTaskReturnsNotFoundOnEveryEndpoint() {
         String task = one(
                 "SELECT t.id FROM inbox_task t JOIN initiative i ON i.id = t.initiative WHERE t.state = 'OPEN' AND i.demo AND t.element = 'UserTask_AnswerRemarks' LIMIT 1");
         List<String> wrong = new ArrayList<>();
@@ -249,7 +249,7 @@ class AccessMatrixTest {
      * exist.
      */
     @Test
-    void whoeverComesForAFirmFindsItsOwnThingsAndNothingElse() throws Exception {
+    void firmUserCanAccessOnlyTheEndpointsOfTheirOwnFirm() throws Exception {
         String firm = one("SELECT organisation::text FROM person WHERE username = 'firm'");
         String initiative = one("SELECT initiative::text FROM actor WHERE organisation = '" + firm + "' LIMIT 1");
         RequestPostProcessor visitor = as.visitor("firm");
@@ -288,7 +288,7 @@ class AccessMatrixTest {
     }
 
     @Test
-    void eachRoleSeesWhatItsPartNeeds() {
+    void eachRoleGetsTheExpectedStatusOnReadEndpoints() {
         String voting = one("SELECT id::text FROM initiative WHERE name = 'Construcción'");
         String round =
                 one("SELECT r.id::text FROM council_round r JOIN council_item i ON i.id = r.item WHERE i.initiative = '"
@@ -350,7 +350,7 @@ class AccessMatrixTest {
     }
 
     @Test
-    void nobodyButADirectorRegistersAndNobodyButTheChairAdjourns() {
+    void registeringAdjourningClosingAndVotingAreForbiddenToOtherRoles() {
         String voting = one("SELECT id::text FROM initiative WHERE name = 'Construcción'");
         String round =
                 one("SELECT r.id::text FROM council_round r JOIN council_item i ON i.id = r.item WHERE i.initiative = '"
@@ -382,7 +382,7 @@ class AccessMatrixTest {
     }
 
     @Test
-    void doorsOfTheEngineAreNotThere() {
+    void engineAndManagementEndpointsAreNotExposed() {
         for (String path : List.of(
                 "/engine-rest/task", "/camunda/app", "/h2-console", "/actuator/env", "/actuator", "/nothing/here")) {
             assertThat(client.anonymous("GET", path).status()).as(path).isEqualTo(404);

@@ -36,7 +36,7 @@ class ApiJourneyTest {
     }
 
     @Test
-    void fromRegistrationThroughTwoYearsToAnOrderlyEnd() {
+    void initiativeRunsFromRegistrationThroughTwoYearsToClosure() {
         String id = player.register("Vida completa");
 
         play(id, Map.of(), () -> initiative(id).path("status").asString().equals("OPERATING"));
@@ -143,7 +143,7 @@ class ApiJourneyTest {
     }
 
     @Test
-    void onHoldNothingCanBeDoneAndResumedEverythingIsAsItWas() {
+    void holdHidesTasksAndResumeRestoresThem() {
         String id = player.register("En pausa");
         List<String> before = definitions(id, TEAM);
 

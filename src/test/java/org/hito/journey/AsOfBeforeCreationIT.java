@@ -81,7 +81,7 @@ class AsOfBeforeCreationIT {
         "/anchors/%s, business_anchor, id",
         "/groups/%s, project_group, id"
     })
-    void a_day_before_it_began_leads_to_the_first_one(String path, String table, String key) {
+    void dateBeforeCreationLinksToTheRecordsFirstDay(String path, String table, String key) {
         String page = path.formatted(
                 jdbc.queryForObject("SELECT %1$s FROM %2$s ORDER BY %1$s LIMIT 1".formatted(key, table), String.class));
         String answer = page(404, "auditor", page + "?at=2001-01-01");
@@ -105,7 +105,7 @@ class AsOfBeforeCreationIT {
                 "SELECT '/initiatives/' || initiative || '/years/' || year AS path, begun_at AS at FROM operation_year",
                 "SELECT '/initiatives/' || initiative || '/publications/' || number AS path, prepared_at AS at FROM publication_version"
             })
-    void a_day_before_something_numbered_leads_to_its_first_one(String things) {
+    void dateBeforeANumberedRecordExistedLinksToItsFirstDay(String things) {
         Map<String, Object> last =
                 jdbc.queryForMap("SELECT path, at FROM (" + things + ") it ORDER BY at DESC, path DESC LIMIT 1");
         LocalDate first = calendar.dayOf(((Timestamp) last.get("at")).toInstant());
@@ -119,7 +119,7 @@ class AsOfBeforeCreationIT {
     }
 
     @Test
-    void a_day_before_a_diagram_leads_to_its_first_one() {
+    void dateBeforeAProcessStartedLinksToTheDiagramsFirstDay() {
         Map<String, Object> last = jdbc.queryForMap(
                 """
                 SELECT '/initiatives/' || life.business_key_ || '/diagram/' || p.proc_inst_id_ AS path, p.start_time_ AS at
@@ -135,7 +135,7 @@ class AsOfBeforeCreationIT {
     }
 
     @Test
-    void an_entry_that_was_never_written_is_on_no_day() {
+    void missingAuditEntryIsNotFoundWithoutAFirstDay() {
         String history =
                 "/initiatives/" + first("SELECT id FROM initiative ORDER BY registered_at") + "/history/999999";
         String asked = history + "?at=" + calendar.today().minusDays(1);
@@ -146,7 +146,7 @@ class AsOfBeforeCreationIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"/initiatives/%s", "/rounds/%s", "/%s"})
-    void what_never_existed_stood_on_no_day(String path) {
+    void unknownIdShowsThePlainNotFoundPageForAPastDate(String path) {
         assertThat(page(404, "auditor", path.formatted(UUID.randomUUID()) + "?at=2025-03-01"))
                 .contains("No encontramos esta página")
                 .doesNotContain("Así estaba", "class=\"as-of\"");
@@ -154,7 +154,7 @@ class AsOfBeforeCreationIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"initiative", "project"})
-    void the_interface_names_the_day_and_others_learn_nothing(String table) {
+    void apiReturnsTheCreationDateOnlyToAuthorisedReaders(String table) {
         String id = jdbc.queryForObject("SELECT id FROM " + table + " ORDER BY id LIMIT 1", String.class);
         String asked = "/api/" + table + "s/" + id + "?at=2001-01-01";
         assertThat(Answer.of(mvc, 404, get(asked).with(as.person("auditor"))))
@@ -166,7 +166,7 @@ class AsOfBeforeCreationIT {
 
     /** The page of an open vote polls for its count. An as-of page must not, because it would get the current count. */
     @Test
-    void an_open_vote_is_counted_anew_on_its_page_of_today_alone() {
+    void openVoteOffersTheLiveCountOnlyOnTheCurrentPage() {
         String round = "/rounds/"
                 + jdbc.queryForObject(
                         "SELECT id FROM council_round WHERE status = 'OPEN' AND opened_at < now() - interval '3 days' ORDER BY id LIMIT 1",
@@ -188,7 +188,7 @@ class AsOfBeforeCreationIT {
         "council1, sessions, Asistencia, auditor",
         "chair, rounds, Votantes, director"
     })
-    void whoever_may_act_today_reads_the_whole_of_a_past_day(String who, String kind, String told, String like) {
+    void usersWithCommandsSeeTheFullPastPageWithoutControls(String who, String kind, String told, String like) {
         Map<String, Object> meeting = jdbc.queryForMap(
                 "SELECT id AS sessions, body AS bodies, convened_at FROM council_session WHERE body IN (SELECT id FROM council_body WHERE kind = 'PROMOTER_COUNCIL') ORDER BY planned LIMIT 1");
         boolean round = kind.equals("rounds");
@@ -227,7 +227,7 @@ class AsOfBeforeCreationIT {
 
     /** Checks one page of each kind: no link leaves the as-of date without saying so. */
     @Test
-    void every_link_leads_through_the_same_day_or_to_a_page_that_says_it_is_of_today() {
+    void everyLinkKeepsTheAsOfDateOrOpensAPageMarkedAsCurrent() {
         UUID initiative = jdbc.queryForObject(
                 "SELECT initiative FROM contribution GROUP BY initiative ORDER BY count(*) DESC, initiative LIMIT 1",
                 UUID.class);

@@ -85,7 +85,7 @@ class AsOfPageTest {
 
     /** A verification started from an as-of page must not report later entries as lost. */
     @Test
-    void whatIsCheckedAndSignedIsWhatStandsNow() throws Exception {
+    void verificationAndCheckpointsUseCurrentDataDuringAnAsOfRead() throws Exception {
         AuditStream history = AuditStream.initiative(stage.initiative());
 
         assertThat(page(
@@ -102,7 +102,7 @@ class AsOfPageTest {
     }
 
     @Test
-    void aPageSaysWhichDayItTellsOfAndLeadsThroughThatDay() throws Exception {
+    void pageShowsItsAsOfDateAndKeepsItInLinksAndForms() throws Exception {
         String path = "/initiatives/" + stage.initiative();
 
         assertThat(page(stage.director(), path, ""))
@@ -126,7 +126,7 @@ class AsOfPageTest {
     }
 
     @Test
-    void whatHappenedSinceIsOneStepAwayForAuditorsOnEveryPage() throws Exception {
+    void pastPagesLinkAuditorsToTheChangesSinceThatDate() throws Exception {
         UUID auditor = scene.person("auditor", "AUDITOR");
         UUID admin = scene.person("admin", "ADMINISTRATOR");
         UUID person = scene.person("promoted", "DIRECTOR");
@@ -187,7 +187,7 @@ class AsOfPageTest {
     }
 
     @Test
-    void aThingThatWasNotThereYetIsRefusedOnAPageOfItsOwn() throws Exception {
+    void recordCreatedAfterTheAsOfDateShowsANotFoundPageWithALinkToToday() throws Exception {
         clock.advance(Duration.ofDays(1));
         UUID later = scene.registered().initiative();
         assertThat(mvc.perform(get("/initiatives/" + later)
@@ -201,7 +201,7 @@ class AsOfPageTest {
     }
 
     @Test
-    void workRestsOnTheDaysOnWhichTheInitiativeWasOnHold() throws Exception {
+    void processesAreShownAsSuspendedOnDatesWhenTheInitiativeWasOnHold() throws Exception {
         LocalDate during = calendar.today();
         clock.advance(Duration.ofDays(2));
         assertThat(processes("")).contains("SUSPENDED");
@@ -226,7 +226,7 @@ class AsOfPageTest {
     }
 
     @Test
-    void whoReadsIsAskedOfTodayAndReadingIsOnRecordAsOfToday() throws Exception {
+    void asOfReadChecksCurrentAccessAndIsAudited() throws Exception {
         String path = "/api/initiatives/" + stage.initiative() + "?at=" + before;
         UUID auditor = scene.person("auditor", "AUDITOR");
 
@@ -238,7 +238,7 @@ class AsOfPageTest {
     }
 
     @Test
-    void aPersonHasTheRolesAndTheAccessOfThatDay() throws Exception {
+    void personIsShownWithTheRolesAndEnabledStateOfTheAsOfDate() throws Exception {
         UUID auditor = scene.person("auditor", "AUDITOR");
         UUID admin = scene.person("admin", "ADMINISTRATOR");
         UUID person = scene.person("promoted", "DIRECTOR");
@@ -266,7 +266,7 @@ class AsOfPageTest {
     }
 
     @Test
-    void theListOfPeopleTellsOfADayToo() throws Exception {
+    void peopleListSupportsAnAsOfDate() throws Exception {
         UUID auditor = scene.person("auditor", "AUDITOR");
         LocalDate then = calendar.today();
         clock.advance(Duration.ofDays(1));
@@ -293,7 +293,7 @@ class AsOfPageTest {
 
     @ParameterizedTest
     @CsvSource({"31/03/2026, Escriba una fecha", "2999-01-01, no puede ser futura"})
-    void whatIsNoDayOfThePastIsRefusedWithTheWayOut(String day, String told) throws Exception {
+    void invalidAsOfDateIsRejectedWithAHint(String day, String told) throws Exception {
         assertThat(mvc.perform(get("/api/initiatives/" + stage.initiative())
                                 .queryParam("at", day)
                                 .with(as.person(stage.director())))
@@ -306,7 +306,7 @@ class AsOfPageTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"decisions", "initiatives", "projects", "actors", "bodies"})
-    void aListOfTodayDoesNotPassForThatOfADay(String list) throws Exception {
+    void listWithoutAsOfSupportWarnsOnThePageAndIsRejectedByTheApi(String list) throws Exception {
         assertThat(page(stage.director(), "/" + list, before.toString()))
                 .contains("Esta página muestra la información actual", "No está disponible con corte al");
         assertThat(page(stage.director(), "/" + list, calendar.today().toString()))

@@ -58,7 +58,7 @@ class AsOfViewTest {
     }
 
     @Test
-    void anInitiativeIsOnEachDayOfItsLifeWhatItWasThen() {
+    void asOfResponsesEqualTheResponsesRecordedOnEachDay() {
         clock.moveTo(clock.instant());
         String id = player.register("Fecha de corte");
         String project = player.propose("director", id, Map.of());

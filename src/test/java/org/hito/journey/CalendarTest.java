@@ -19,7 +19,7 @@ import tools.jackson.databind.JsonNode;
 class CalendarTest extends ProjectJourney {
 
     @Test
-    void milestonesStandOnTheDaysOfThePortfolio() {
+    void calendarShowsMilestonesOnTheSameDatesAsThePortfolio() {
         List<JsonNode> calendar = calendar("director");
 
         client.get("director", "/api/portfolio?limit=200")
@@ -49,7 +49,7 @@ class CalendarTest extends ProjectJourney {
     }
 
     @Test
-    void aDirectorFindsWhenTheCouncilsMeetThatDecide() {
+    void directorsCalendarListsTheCouncilSessions() {
         List<JsonNode> kept = sessions("secretary");
         List<JsonNode> director = sessions("director");
 
@@ -71,7 +71,7 @@ class CalendarTest extends ProjectJourney {
     }
 
     @Test
-    void aPhoneReadsTheDaysOfItsOwnerUntilTheAddressIsWithdrawn() throws Exception {
+    void calendarFeedIsValidAndWorksUntilItsUrlIsReplacedOrRevoked() throws Exception {
         String address = made("council1");
         String file = read(address).raw().body();
 
@@ -90,7 +90,7 @@ class CalendarTest extends ProjectJourney {
     }
 
     @Test
-    void theMonthOfThePageIsTheOneThatWasAskedFor() {
+    void calendarPageShowsTheRequestedMonth() {
         String page = page("director", "/calendar?month=2027-01");
 
         assertThat(page).contains("enero 2027", "<time class=\"day-number\" datetime=\"2027-01-31\"");
@@ -98,7 +98,7 @@ class CalendarTest extends ProjectJourney {
     }
 
     @Test
-    void whatWasDoneIsToldAcrossInitiativesToTheirTeamsOnly() {
+    void recentActivityIsShownToTheTeamButNotToCouncilMembers() {
         String director = page("director", "/lately?from=2020-01-01");
 
         assertThat(director).contains("Catalina Arango Mesa ", "/history/");

@@ -31,7 +31,7 @@ class CompletionRaceTest {
     JdbcTemplate jdbc;
 
     @RepeatedTest(5)
-    void oneWinsAndTheOtherIsTold() throws Exception {
+    void oneConcurrentCompletionSucceedsAndTheOtherGetsAConflict() throws Exception {
         ApiClient client = new ApiClient(port, as);
         String id = client.post(
                         "director",

@@ -163,7 +163,7 @@ class EveryPageIT {
     }
 
     @Test
-    void nothingThatCanBeReadFails() {
+    void noReadRequestReturnsAServerError() {
         List<String> failures = new ArrayList<>();
         crawlers.forEach((user, crawler) -> crawler.statuses().forEach((path, status) -> {
             if (status >= 500) {
@@ -188,7 +188,7 @@ class EveryPageIT {
     }
 
     @Test
-    void noPageLinksToWhatItsReaderMayNotOpen() {
+    void noPageHasALinkThatItsReaderCannotOpen() {
         assertThat(crawlers.values().stream().flatMap(it -> it.deadLinks().stream()))
                 .isEmpty();
         crawlers.forEach((user, crawler) ->
@@ -223,7 +223,7 @@ class EveryPageIT {
     /** Fewer statements than the director has initiatives. */
     @ParameterizedTest
     @ValueSource(strings = {"/cockpit", "/cockpit/council"})
-    void initiativesSideBySideAreReadTogether(String path) {
+    void initiativeListsLoadMilestonesInBatches(String path) {
         Response response = crawlers.get("director").getWithStatements(path);
 
         assertThat(response.status()).isEqualTo(200);
@@ -234,7 +234,7 @@ class EveryPageIT {
     }
 
     @Test
-    void pagesOfThePastOfferNoCommand() {
+    void asOfPagesOfferNoCommands() {
         assertThat(past.findings).isEmpty();
         for (String user : CommandsInThePast.USERS) {
             assertThat(past.pagesByUser.get(user)).as(user).isGreaterThan(5);
@@ -249,7 +249,7 @@ class EveryPageIT {
 
     @ParameterizedTest
     @CsvSource({"advisor1, 0", "council1, 1"})
-    void whoeverWasConsultedOnAProjectReadsItsSheetStageAndTotals(String user, int index) {
+    void consultedUserReadsTheProjectsSheetStageAndTotalsButNotItsExpenses(String user, int index) {
         Crawler reader = crawlers.get(user);
         String path = "/api/projects/" + marked.ids.get("projects").get(index);
         JsonNode seen = JsonMapper.shared().readTree(reader.get(path).text());

@@ -43,7 +43,7 @@ class ExportRoundTripTest {
                 "/actors.xlsx?",
                 "/initiatives/{id}/enrolments?export=xlsx"
             })
-    void listsOfOrganisations(String path) throws Exception {
+    void exportedOrganisationListsAreRecognisedOnImport(String path) throws Exception {
         for (String language : List.of("es", "en")) {
             byte[] file = download("director", path.replace("{id}", initiative()), language);
 
@@ -53,12 +53,12 @@ class ExportRoundTripTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"es", "en"})
-    void theListOfPeople(String language) throws Exception {
+    void exportedPeopleListImportsNoNewPeople(String language) throws Exception {
         assertNobodyIsNew("people.xlsx", download("admin", "/people?export=xlsx", language));
     }
 
     @Test
-    void theTablesOfTheDataExport() throws Exception {
+    void dataExportTablesImportNoNewOrganisationsOrPeople() throws Exception {
         byte[] export = mvc.perform(get("/api/community/export.zip").with(as.person("admin")))
                 .andReturn()
                 .getResponse()
@@ -71,7 +71,7 @@ class ExportRoundTripTest {
     /** An initiative has its own record of each actor's link and municipality, which may differ from the register. */
     @ParameterizedTest
     @ValueSource(strings = {"es", "en"})
-    void theActorsOfAnInitiativeAreRegisteredOrOfferedAsCorrections(String language) throws Exception {
+    void exportedParticipantsImportAsUnchangedOrAsCorrections(String language) throws Exception {
         byte[] file = download("director", "/initiatives/" + initiative() + "/actors?export=xlsx", language);
 
         JsonNode read = upload("director", "/api/actor-imports", "actors.xlsx", file);

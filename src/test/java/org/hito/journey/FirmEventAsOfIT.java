@@ -33,7 +33,7 @@ class FirmEventAsOfIT {
     Clock clock;
 
     @Test
-    void offersNothingToDo() throws Exception {
+    void asOfPageOfAFirmEventOffersNoCommands() throws Exception {
         String path = "/encounters/"
                 + jdbc.queryForObject(
                         """

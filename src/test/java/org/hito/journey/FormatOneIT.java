@@ -53,7 +53,7 @@ class FormatOneIT extends ReleasedData {
      * key.
      */
     @Test
-    void theAuditLogFitsTheCheckpointsOfThatTimeAndTheyGoOn() {
+    void auditLogMatchesTheOldCheckpointsAndNewOnesContinueThem() {
         people.theAuditLogIsWhole();
         String minutes = "/api/minutes/"
                 + client.get("chair", "/api/minutes?status=DRAFT")
@@ -78,7 +78,7 @@ class FormatOneIT extends ReleasedData {
     }
 
     @Test
-    void whatOperatedThenBeginsItsYearByItself() {
+    void operatingInitiativesStartTheirYearAutomaticallyAfterTheUpgrade() {
         List<String> operating = client.get("director", "/api/initiatives?status=OPERATING&limit=100")
                 .must(200)
                 .body()
@@ -123,7 +123,7 @@ class FormatOneIT extends ReleasedData {
     }
 
     @Test
-    void sessionsAreHeldToTheirEnd() {
+    void openSessionsCanBeCompletedAfterTheUpgrade() {
         people.work("", it -> it.path("initiative").isNull(), () -> client.get("chair", "/api/sessions?limit=100")
                 .must(200)
                 .body()
@@ -134,7 +134,7 @@ class FormatOneIT extends ReleasedData {
 
     @ParameterizedTest
     @ValueSource(strings = {"decide-enrolment", "declare-primary-identity", "verify-condition"})
-    void whatIsAskedBesideThePhasesIsAnswered(String definition) {
+    void openTasksOutsideThePhasesCanBeCompletedAfterTheUpgrade(String definition) {
         String person = definition.equals("verify-condition") ? "chair" : "director";
         Predicate<JsonNode> asked = it -> it.path("definition").asString().equals(definition);
         JsonNode task = people.tasks(person, asked).get(0);

@@ -57,7 +57,7 @@ class FormatTenIT extends ReleasedData {
     }
 
     @Test
-    void whatWasMeasuredIsReadAsItWas() {
+    void measurementsKeepTheirValuesAfterTheUpgrade() {
         String energy = people.initiative("Energía");
         List<JsonNode> indicators = client.get("auditor", "/api/initiatives/" + energy + "/indicators")
                 .must(200)
@@ -79,7 +79,7 @@ class FormatTenIT extends ReleasedData {
     }
 
     @Test
-    void aCorrectedStepShowsWhatStandsAndWhatStoodBefore() {
+    void correctedStepShowsTheCurrentAnswerAndTheHistoryShowsTheCorrection() {
         String path = "/api/initiatives/" + people.initiative("Agroindustria");
 
         assertThat(client.get("auditor", path + "/dossier").must(200).body().toString())
@@ -92,7 +92,7 @@ class FormatTenIT extends ReleasedData {
     }
 
     @Test
-    void votesCastInSecretBeforeAreCountedWithThoseCastNow() {
+    void secretBallotsFromBeforeTheUpgradeAreCountedWithNewOnes() {
         String round = "/api/rounds/"
                 + client.get("chair", "/api/rounds?limit=100")
                         .must(200)
@@ -140,7 +140,7 @@ class FormatTenIT extends ReleasedData {
     }
 
     @Test
-    void theCouncilConfirmsWhatWasBroughtInBefore() {
+    void councilConfirmsAnInitiativeImportedBeforeTheUpgrade() {
         String flowers = people.initiative("Flores del Oriente");
         String arrival = "/api/initiatives/" + flowers + "/arrival";
         assertThat(get("director", arrival).path("confirmation").asString()).isEqualTo("ASKED");
@@ -170,7 +170,7 @@ class FormatTenIT extends ReleasedData {
     }
 
     @Test
-    void whoWasErasedStaysErased() {
+    void erasedPersonStaysErasedAfterTheUpgrade() {
         assertThat(get("admin", "/api/people?limit=100").toString())
                 .contains("[borrado")
                 .doesNotContain("Arbeláez");
@@ -179,7 +179,7 @@ class FormatTenIT extends ReleasedData {
     }
 
     @Test
-    void aDayBeforeItsLastWorkIsReadAsItWas() {
+    void asOfReadsWorkForADateBeforeTheUpgrade() {
         String textile = "/api/initiatives/" + people.initiative("Textil");
         assertThat(get("auditor", textile + DAY_BEFORE).path("name"))
                 .isEqualTo(get("auditor", textile).path("name"));
@@ -189,13 +189,13 @@ class FormatTenIT extends ReleasedData {
     }
 
     @Test
-    void itsEntriesAreFoundByTheirText() {
+    void oldAuditEntriesAreSearchableByText() {
         assertThat(get("auditor", "/api/audit/search?words=Rionegro").path("items"))
                 .isNotEmpty();
     }
 
     @Test
-    void formsAreKnownByWhatWasSealedThen() {
+    void oldAuditEntriesAboutModelsAreSearchable() {
         assertThat(client.get("auditor", "/api/audit/search?kind=model")
                         .must(200)
                         .body()
@@ -204,7 +204,7 @@ class FormatTenIT extends ReleasedData {
     }
 
     @Test
-    void itsEntriesAreFoundByTheirKind() {
+    void oldAuditEntriesAreSearchableByKind() {
         assertThat(client.get("auditor", "/api/audit/search?kind=finding")
                         .must(200)
                         .body()

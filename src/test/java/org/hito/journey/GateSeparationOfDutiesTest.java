@@ -65,7 +65,7 @@ class GateSeparationOfDutiesTest extends ProjectJourney {
     }
 
     @Test
-    void whereItIsNotSetTheDirectorDecidesAndThePageSaysThatOnePersonDidBoth() {
+    void withoutSeparationTheDirectorDecidesAndThePageFlagsTheirOwnProject() {
         String own = propose(Map.of());
         assertThat(project(own).path("may").valueStream())
                 .map(JsonNode::asString)
@@ -120,7 +120,7 @@ class GateSeparationOfDutiesTest extends ProjectJourney {
     }
 
     @Test
-    void whoeverProposesIsToldByNameWhoDecides() {
+    void proposerIsShownWhoDecidesTheGate() {
         Project project = projects.get(UUID.fromString(propose(Map.of())));
         assertThat(toldOf(project)).contains("usted decide ahora");
 
@@ -145,7 +145,7 @@ class GateSeparationOfDutiesTest extends ProjectJourney {
     }
 
     @Test
-    void aGateThatWaitsPassesToWhoeverIsNamedAndBackAgain() {
+    void pendingGateMovesToTheConfiguredDeciderAndBack() {
         String project = propose(Map.of());
         String task =
                 "/api/tasks/" + tasks("director", project).get(0).path("id").asString();
@@ -164,7 +164,7 @@ class GateSeparationOfDutiesTest extends ProjectJourney {
     }
 
     @Test
-    void anotherMemberDecidesWhereChairAndDirectorMadeIt() {
+    void anotherMemberDecidesWhenChairAndDirectorBothWorkedOnTheProject() {
         player.group(initiative, "chair");
         set(Map.of());
         String project = player.propose("chair", initiative, Map.of());
@@ -183,7 +183,7 @@ class GateSeparationOfDutiesTest extends ProjectJourney {
     }
 
     @Test
-    void whatBindsTheDirectorBindsWhoeverStandsIn() {
+    void separationAlsoAppliesToTheActingDirector() {
         String project = propose(Map.of());
         client.post(
                         "director",
@@ -215,7 +215,7 @@ class GateSeparationOfDutiesTest extends ProjectJourney {
     }
 
     @Test
-    void aNameThatNobodyHasIsToldToTheAdministratorAndTheChairDecides() {
+    void unknownDeciderIsReportedToTheAdministratorAndTheChairDecides() {
         set(Map.of("hito.projects.gate-decider", "nadie"));
         String project = propose(Map.of());
 
@@ -227,7 +227,7 @@ class GateSeparationOfDutiesTest extends ProjectJourney {
     }
 
     @Test
-    void anAdministratorPartsThemOnThePageOfTheCommunityAndGatesThatWaitPassAtOnce() {
+    void administratorEnablesSeparationAndPendingGatesAreReassignedImmediately() {
         String project = propose(Map.of());
         String setting = "/api/community/GATES_BY_TWO";
         assertThat(client.put("director", setting, Map.of("value", "ON")).status())

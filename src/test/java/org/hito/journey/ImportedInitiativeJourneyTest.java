@@ -91,7 +91,7 @@ class ImportedInitiativeJourneyTest {
     }
 
     @Test
-    void operatingOnesBeginTheirYearWithTheirPlan() {
+    void importedOperatingInitiativeStartsItsYearWithAPlan() {
         JsonNode initiative = bringIn("OPERATING");
         String id = initiative.path("id").asString();
         assertThat(initiative.path("status").asString()).isEqualTo("OPERATING");
@@ -103,7 +103,7 @@ class ImportedInitiativeJourneyTest {
     }
 
     @Test
-    void nothingSaysThatItWasDecidedHere() {
+    void earlierMilestonesAreAuditedAsImportedNotAsDecidedInHito() {
         ObjectNode data = filled("STRUCTURING");
         data.put("decidedM1", "2024-03-11").put("decidedByM1", "Junta de la Cámara del Sur");
         data.put("decidedM2", "2025-06-02");
@@ -157,7 +157,7 @@ class ImportedInitiativeJourneyTest {
     }
 
     @Test
-    void theCouncilCanSayNoAndIsAskedAgain() {
+    void councilCanRejectTheImportAndBeAskedAgain() {
         String id = bringIn("STRATEGY").path("id").asString();
 
         correct(id, "2024-04-03", 200);
@@ -188,7 +188,7 @@ class ImportedInitiativeJourneyTest {
     }
 
     @Test
-    void aCouncilThatWasMadeLaterIsAskedOnceItsSeatsStay() {
+    void councilCreatedAfterTheImportIsAskedOnceItsSeatsStopChanging() {
         String id = bringIn("STRATEGY").path("id").asString();
         jdbc.sql("UPDATE creation_arrival SET confirmation = 'OPEN', item = NULL WHERE initiative = ?::uuid")
                 .param(id)
@@ -201,7 +201,7 @@ class ImportedInitiativeJourneyTest {
     }
 
     @Test
-    void aWrongPhaseIsPutRightAndTheLifeGoesOnThere() {
+    void wrongPhaseIsCorrectedAndTheLifecycleContinuesFromThere() {
         String id = bringIn("OPERATING").path("id").asString();
 
         stood(
@@ -270,7 +270,7 @@ class ImportedInitiativeJourneyTest {
     }
 
     @Test
-    void thePhaseStaysOnceAMilestoneWasSubmittedHere() {
+    void phaseCannotBeCorrectedAfterAMilestoneWasSubmitted() {
         String id = bringIn("MOBILISATION").path("id").asString();
         vote(id, "RETURN");
 
@@ -286,7 +286,7 @@ class ImportedInitiativeJourneyTest {
     }
 
     @Test
-    void comesWithThePlanThatItHadAndNoOther() {
+    void importKeepsOnlyThePlannedDatesThatWereGiven() {
         ObjectNode data = filled("STRATEGY");
         data.put("plannedM2", "2025-09-30").put("plannedM3", "2026-02-27");
         String id = client.post("director", "/api/initiatives/brought-in", Map.of("data", data))
@@ -314,7 +314,7 @@ class ImportedInitiativeJourneyTest {
     }
 
     @Test
-    void itsFirmsTakePartOnceTheyAreToldToBeConstituted() {
+    void firmsImportedAsConstitutedAreNotReportedAsUnconstituted() {
         ObjectNode data = filled("STRATEGY");
         data.path("actors").forEach(it -> ((ObjectNode) it).put("constituted", true));
         String id = client.post("director", "/api/initiatives/brought-in", Map.of("data", data))
@@ -332,7 +332,7 @@ class ImportedInitiativeJourneyTest {
     }
 
     @Test
-    void daysOutOfOrderAreNamed() {
+    void milestoneDatesOutOfOrderAreRejected() {
         ObjectNode data = filled("STRUCTURING").put("decidedM1", "2025-03-11").put("decidedM2", "2024-06-02");
 
         JsonNode problem = client.post("director", "/api/initiatives/brought-in", Map.of("data", data))
@@ -347,7 +347,7 @@ class ImportedInitiativeJourneyTest {
     }
 
     @Test
-    void theExampleOfTheTemplateComesInAsItIs() throws Exception {
+    void templateExampleImportsWithoutErrors() throws Exception {
         byte[] template = client.bytes("director", "/api/initiatives/brought-in/template.xlsx");
 
         JsonNode read = client.bring("director", "/api/initiatives/brought-in/file", "nuestra.xlsx", template)
@@ -369,7 +369,7 @@ class ImportedInitiativeJourneyTest {
     }
 
     @Test
-    void faultsOfASheetAreNamedByTheirPlace() {
+    void sheetErrorsNameTheSheetRowAndColumn() {
         String actors =
                 """
                 Nuestros aliados;;
@@ -404,7 +404,7 @@ class ImportedInitiativeJourneyTest {
     }
 
     @Test
-    void theWordsToChooseFromAreNeverAPart() throws Exception {
+    void optionsSheetIsNeverImportedAsData() throws Exception {
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         try (Workbook workbook = new Workbook(file, "Hito", "1.0")) {
             rows(
@@ -439,7 +439,7 @@ class ImportedInitiativeJourneyTest {
     }
 
     @Test
-    void sumsAndWhatIsLeftOfTheExampleStayOut() {
+    void totalRowsAndLeftoverExampleRowsAreNotImported() {
         String money =
                 """
                 Quién aporta;Origen;Monto;Moneda;Estado;Disponible desde;Disponible hasta;Destino

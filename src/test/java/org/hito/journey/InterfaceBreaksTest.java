@@ -33,7 +33,7 @@ class InterfaceBreaksTest {
             /components/schemas/CorrectionResult/properties/corrected | {"type":"string"} | .corrected has another type
             /components/schemas/SentAct/required                    | ["until"]          | .until is newly required
             """)
-    void breaksOfAnInexactRelease(String pointer, String value, String message) {
+    void detectsBreakingChangesAgainstAnInexactReleasedSpec(String pointer, String value, String message) {
         assertBreak(RELEASED, pointer, value, message);
     }
 
@@ -46,7 +46,7 @@ class InterfaceBreaksTest {
             /components/schemas/TaskView/required             | []                | .name may be missing now
             /components/schemas/SentAct/properties/until/type | "string"          | .until no longer accepts null
             """)
-    void breaksOfAnExactRelease(String pointer, String value, String message) {
+    void detectsBreakingChangesAgainstAnExactSpec(String pointer, String value, String message) {
         assertBreak(CURRENT, pointer, value, message);
     }
 

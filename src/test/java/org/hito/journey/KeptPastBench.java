@@ -30,7 +30,7 @@ class KeptPastBench {
     Environment environment;
 
     @Test
-    void completionsWithAndWithoutThePast() {
+    void measuresTaskCompletionWithAndWithoutRowHistory() {
         FirstTasks first = new FirstTasks(new ApiClient(port));
         SingleConnectionDataSource source = new SingleConnectionDataSource(
                 environment.getRequiredProperty("spring.flyway.url"),

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class KilledApplicationIT {
 
     @Test
-    void whatWasAnsweredIsInForceAndNothingIsThereTwice() throws Exception {
+    void acknowledgedWritesSurviveAKillAndNothingIsDuplicated() throws Exception {
         try (WebhookReceiver receiver = new WebhookReceiver();
                 KillableApplication application = new KillableApplication()) {
             application.start();

@@ -24,7 +24,7 @@ class LapsedConditionTest extends ProjectJourney {
     RuntimeService runtime;
 
     @Test
-    void metLateAndVerifiedItFreesTheMoneyThatItStopped() {
+    void conditionMetLateAndVerifiedUnfreezesTheFunds() {
         String id = approvedWithACondition();
         spendOfProject(id, 1, "Universidad").must(201);
         lapse();
@@ -56,7 +56,7 @@ class LapsedConditionTest extends ProjectJourney {
     }
 
     @Test
-    void waivedByTheVoteOfItsBodyItFreesTheMoneyThatItStopped() {
+    void conditionWaivedByVoteUnfreezesTheFunds() {
         String id = approvedWithACondition();
         lapse();
         assertThat(client.get("director", "/api/conditions?pending=true&initiative=" + initiative)
@@ -87,7 +87,7 @@ class LapsedConditionTest extends ProjectJourney {
     }
 
     @Test
-    void noGateReleasesMoreWhileItStopsTheMoney() {
+    void noGateReleasesFundsWhileAConditionIsLapsed() {
         String id = approvedWithACondition();
         next(id, "report-progress");
         JsonNode gate = tasks("director", id).get(0);
@@ -125,7 +125,7 @@ class LapsedConditionTest extends ProjectJourney {
     }
 
     @Test
-    void nobodyIsAskedToMeetItOnceTheProjectHasEnded() {
+    void lapsedConditionIsDroppedWhenTheProjectIsCancelled() {
         String id = approvedWithACondition();
         lapse();
         next(id, "report-progress");
@@ -138,7 +138,7 @@ class LapsedConditionTest extends ProjectJourney {
     }
 
     @Test
-    void cancellingAndReopeningDoesNotShedIt() {
+    void conditionSurvivesCancellingAndReopeningTheProject() {
         String id = approvedWithACondition();
         next(id, "report-progress");
         next(id, "decide-gate", Map.of("decision", of("KILL")));
@@ -159,7 +159,7 @@ class LapsedConditionTest extends ProjectJourney {
     }
 
     @Test
-    void nobodyIsAskedToMeetItOnceTheCouncilHasApprovedAgain() {
+    void lapsedConditionIsDroppedWhenTheCouncilApprovesAgain() {
         String id = approvedWithACondition();
         lapse();
         next(id, "report-progress");

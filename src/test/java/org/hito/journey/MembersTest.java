@@ -104,7 +104,7 @@ class MembersTest {
     }
 
     @Test
-    void membersReadWhatIsSaidForThemAndHowItWentOn() {
+    void membersCanReadButNotEditRepresentationsAndTheirVersions() {
         String register = initiative + "/representation";
         Map<String, JsonNode> underWay = Map.of("outcome", JsonNodeFactory.instance.stringNode("UNDER_WAY"));
         JsonNode recorded = client.post(

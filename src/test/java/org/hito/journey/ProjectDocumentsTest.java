@@ -72,7 +72,7 @@ class ProjectDocumentsTest extends InitiativeJourney {
     }
 
     @Test
-    void councilReadsWhatWasPutBeforeItAndNothingLater() {
+    void councilReadsSubmittedDocumentsButNotLaterOnes() {
         String id = player.propose("director", initiative, Map.of("executionEstimate", text(2_000_000_000L)));
         for (int step = 0; step < MOST_STEPS && !open("director", id).isEmpty(); step++) {
             next("director", id);

@@ -51,7 +51,7 @@ class ProjectJourneyTest extends InitiativeJourney {
     MockMvc mvc;
 
     @Test
-    void fromIdeaToClosingOverARecycleAndAHold() {
+    void projectRunsFromIdeaToClosureThroughARecycleAndAHold() {
         String id = propose();
         assertThat(standing(id)).containsExactly("IDEA", "G0", "ACTIVE");
 
@@ -97,7 +97,7 @@ class ProjectJourneyTest extends InitiativeJourney {
     }
 
     @Test
-    void theCouncilReleasesReturnsAndPutsOffAMacroProject() {
+    void councilReturnsAdjournsAndApprovesAMacroProject() {
         String id = propose("director", MACRO);
         workUntilTheCouncilHasIt(id);
         vote(id, "RETURN");
@@ -119,7 +119,7 @@ class ProjectJourneyTest extends InitiativeJourney {
     }
 
     @Test
-    void whoMadeAProjectDoesNotVoteOnIt() {
+    void projectAuthorIsRecusedFromVotingOnIt() {
         String group = player.group(initiative, "council6");
         String id = propose("council6", Map.of("group", of(group), "executionEstimate", of(2_000_000_000L)));
         decide(id, "GO");
@@ -176,7 +176,7 @@ class ProjectJourneyTest extends InitiativeJourney {
     }
 
     @Test
-    void theDiagramTellsACouncilWhereWhatItWasAskedStands() {
+    void diagramStepRefersCouncilMembersToTheProjectSheet() {
         String id = propose("director", MACRO);
         workUntilTheCouncilHasIt(id);
         String screening = client.get("council1", "/api/projects/" + id + "/processes")
@@ -216,7 +216,7 @@ class ProjectJourneyTest extends InitiativeJourney {
     }
 
     @Test
-    void reasonsOfTheCouncilReachWhoeverAnswersThem() {
+    void councilsReasonsForAReturnAreShownToTheDirector() {
         String id = propose("director", MACRO);
         workUntilTheCouncilHasIt(id);
         vote(id, "RETURN");
@@ -236,7 +236,7 @@ class ProjectJourneyTest extends InitiativeJourney {
     }
 
     @Test
-    void councilLearnsNothingOfProjectsThatAreNotBeforeIt() {
+    void councilCannotSeeProjectsThatWereNotSubmittedToIt() {
         String secret = propose("director", Map.of("name", of("Negocio reservado"), "screeningCost", of(1_000)));
         decide(secret, "GO");
         spend(secret, Map.of("amount", 7)).must(201);
@@ -306,7 +306,7 @@ class ProjectJourneyTest extends InitiativeJourney {
     }
 
     @Test
-    void theSheetThatTheCouncilGotStaysAsItWas() {
+    void submittedProjectSheetIsUnchangedAfterTheVote() {
         String id = propose("director", MACRO);
         workUntilTheCouncilHasIt(id);
         String path = "/api/projects/" + id + "/sheets/1";
@@ -328,7 +328,7 @@ class ProjectJourneyTest extends InitiativeJourney {
 
     /** The sheet shows everything that was sealed, and the decision's proof contains what the council received. */
     @Test
-    void theSheetTellsAllThatWasSealedAndTheProofBringsItsFiles() throws Exception {
+    void projectSheetShowsAllFrozenDataAndTheProofIncludesItsFiles() throws Exception {
         String id = propose("director", MACRO);
         workUntilTheCouncilHasIt(id);
         JsonNode sheet = client.get("chair", "/api/projects/" + id + "/sheets/1")
@@ -378,7 +378,7 @@ class ProjectJourneyTest extends InitiativeJourney {
     }
 
     @Test
-    void aMacroProjectMayStandOnTheAgendaOfASession() {
+    void macroProjectIsOfferedForASessionAgenda() {
         String id = propose("director", MACRO);
         workUntilTheCouncilHasIt(id);
         String body = client.get("chair", "/api/rounds?initiative=" + initiative)
@@ -399,7 +399,7 @@ class ProjectJourneyTest extends InitiativeJourney {
     }
 
     @Test
-    void whatMustBeMetCannotBeVotedThrough() {
+    void gateCannotBePassedWithAnUnmetMandatoryCriterion() {
         String id = propose("director", Map.of());
         decide(id, "GO");
         complete("director", tasks("director", id).get(0), Map.of("severalFirms", of(false)));
@@ -422,7 +422,7 @@ class ProjectJourneyTest extends InitiativeJourney {
     }
 
     @Test
-    void whatMustBeMetNeverComesToAVoteOfTheCouncil() {
+    void projectWithAnUnmetMandatoryCriterionNeverReachesACouncilVote() {
         String id = propose("director", MACRO);
         decide(id, "GO");
         work(id, "screen-project");
@@ -446,7 +446,7 @@ class ProjectJourneyTest extends InitiativeJourney {
     }
 
     @Test
-    void whatLiesOutsideTheScopeIsAnsweredBeforeTheGate() {
+    void scopeFlagsAreAnsweredBeforeTheGate() {
         String id = propose("director", Map.of());
         decide(id, "GO");
         complete(
@@ -464,7 +464,7 @@ class ProjectJourneyTest extends InitiativeJourney {
     }
 
     @Test
-    void spendsNoMoreThanGatesHaveReleasedAlsoByManyAtOnce() {
+    void concurrentExpensesCannotExceedTheReleasedAmount() {
         String id = propose("director", Map.of("screeningCost", of(1_000)));
         assertThat(spend(id, Map.of("amount", 1)).body().path("left").asInt()).isZero();
         decide(id, "GO");
@@ -530,7 +530,7 @@ class ProjectJourneyTest extends InitiativeJourney {
     }
 
     @Test
-    void handsNoMoneyToFirms() {
+    void paymentsToFirmsAreRejected() {
         String id = propose("director", Map.of("screeningCost", of(1_000)));
         decide(id, "GO");
         work(id, "screen-project");
@@ -559,7 +559,7 @@ class ProjectJourneyTest extends InitiativeJourney {
     }
 
     @Test
-    void membersOfAGroupCarryTheirProjectAndSeeNothingElse() {
+    void groupMembersWorkOnTheirOwnProjectAndSeeNoOther() {
         String others = propose("director", Map.of());
         String group = player.group(initiative, "advisor9");
         String id = propose("advisor9", Map.of("group", of(group)));
@@ -581,7 +581,7 @@ class ProjectJourneyTest extends InitiativeJourney {
     }
 
     @Test
-    void theDirectorHearsTheAdvisersBeforeG2() {
+    void advisersAreConsultedBeforeTheDirectorDecidesG2() {
         initiative = client.get("director", "/api/initiatives?status=OPERATING&q=Energ")
                 .must(200)
                 .body()
@@ -619,7 +619,7 @@ class ProjectJourneyTest extends InitiativeJourney {
     }
 
     @Test
-    void restsWithItsInitiativeAndEndsWithIt() {
+    void projectIsPausedAndCancelledWithItsInitiative() {
         String id = propose("director", Map.of("screeningCost", of(1_000)));
         decide(id, "GO");
         client.post("director", "/api/initiatives/" + initiative + "/hold", Map.of("grounds", "Cambio de gobierno"))
@@ -640,7 +640,7 @@ class ProjectJourneyTest extends InitiativeJourney {
     }
 
     @Test
-    void isSeenByItsTeamAndTheAuditorAndNobodyElse() {
+    void projectIsVisibleOnlyToItsTeamAndAuditors() {
         String id = propose("director", Map.of());
 
         for (String person : List.of("director", "professional", "secretary", "auditor")) {
@@ -664,7 +664,7 @@ class ProjectJourneyTest extends InitiativeJourney {
     }
 
     @Test
-    void whatWasTypedSoFarIsKeptForWhoeverTypedIt() {
+    void formDraftIsSavedPerUser() {
         String path = "/api/forms/propose-project/draft?initiative=" + initiative;
         client.get("director", path).must(404);
         client.put("director", path, Map.of("data", Map.of("name", "Red de talleres")))
@@ -698,7 +698,7 @@ class ProjectJourneyTest extends InitiativeJourney {
     }
 
     @Test
-    void toldWhatIsWrongWithAProposalAllAtOnce() {
+    void allProposalErrorsAreReportedAtOnce() {
         ApiClient.Answer empty =
                 client.post("director", "/api/initiatives/" + initiative + "/projects", Map.of("data", Map.of()));
         assertThat(empty.status()).isEqualTo(422);

@@ -36,7 +36,7 @@ class ProjectMoneyTest extends ProjectJourney {
     ApplicationEventPublisher events;
 
     @Test
-    void whatIsGivenForAKilledProjectIsFrozenWithIt() {
+    void contributionToACancelledProjectIsFrozen() {
         String id = propose(MACRO);
         next(id, "decide-gate");
         String contribution = contribute(id, "Fundación Semilla", 40);
@@ -104,7 +104,7 @@ class ProjectMoneyTest extends ProjectJourney {
     }
 
     @Test
-    void theLargePartOfAProjectCannotBeCalledScreeningOrFormulation() {
+    void screeningAndFormulationCostsAboveTheirLimitsAreRejected() {
         JsonNode form = client.get("director", "/api/forms/propose-project?initiative=" + initiative)
                 .must(200)
                 .body();
@@ -122,7 +122,7 @@ class ProjectMoneyTest extends ProjectJourney {
     }
 
     @Test
-    void nothingOfAContributionMovesWhileItsProjectIsOnHold() {
+    void contributionCannotBeReceivedOrSpentWhileItsProjectIsOnHold() {
         String id = propose(Map.of("screeningCost", of(1_000)));
         String contribution = contribute(id, "Fundación Semilla", 40);
         receive(contribution, 30).must(200);
@@ -134,7 +134,7 @@ class ProjectMoneyTest extends ProjectJourney {
     }
 
     @Test
-    void whatIsGivenForAProjectIsSpentWithinWhatGatesReleased() {
+    void spendingAProjectContributionIsLimitedToTheReleasedAmount() {
         String id = propose(Map.of("screeningCost", of(1_000)));
         String contribution = contribute(id, "Fundación Semilla", 5_000);
         receive(contribution, 5_000).must(200);
@@ -165,7 +165,7 @@ class ProjectMoneyTest extends ProjectJourney {
     }
 
     @Test
-    void whatIsRefusedStandsInTheHistoryOfTheProjectWithItsAmountAndWhy() {
+    void rejectedMovementsAreInTheProjectHistoryWithAmountAndReason() {
         String id = propose(Map.of("screeningCost", of(1_000)));
         String contribution = contribute(id, "Fundación Semilla", 5_000);
         spend(contribution, 77, "Universidad");
@@ -198,7 +198,7 @@ class ProjectMoneyTest extends ProjectJourney {
     }
 
     @Test
-    void itsHistoryIsToldOldestFirstPageByPageAndAmountsAreWrittenInOneWay() {
+    void projectHistoryIsPagedOldestFirstAndAmountsHaveNoTrailingZeros() {
         String id = propose(Map.of("screeningCost", of(120)));
         next(id, "decide-gate");
         spendOfProject(id, 60, "Universidad").must(201);
@@ -225,7 +225,7 @@ class ProjectMoneyTest extends ProjectJourney {
     }
 
     @Test
-    void ofWhatIsGivenInKindOrInOtherMoneyNoMoreIsUsedThanCameIn() {
+    void inKindAndForeignCurrencySpendingIsLimitedToWhatWasReceived() {
         String id = propose(Map.of("screeningCost", of(1_000)));
         String hours = contribute(
                 id,
@@ -263,7 +263,7 @@ class ProjectMoneyTest extends ProjectJourney {
     }
 
     @Test
-    void bothWaysOutTogetherNeverSpendMoreThanWasReleased() {
+    void concurrentProjectAndContributionExpensesCannotExceedTheReleasedAmount() {
         String id = propose(Map.of("screeningCost", of(1_000)));
         String contribution = contribute(id, "Fundación Semilla", 5_000);
         receive(contribution, 5_000).must(200);
@@ -282,7 +282,7 @@ class ProjectMoneyTest extends ProjectJourney {
     }
 
     @Test
-    void nothingGoesOnAtG2WithoutAFirmThatGivesAlsoAfterTheAssessment() {
+    void g2RequiresAFirmsContributionEvenAfterTheAssessment() {
         String id = propose(Map.of("screeningCost", of(1_000)));
         next(id, "decide-gate");
         next(id, "screen-project");
@@ -311,7 +311,7 @@ class ProjectMoneyTest extends ProjectJourney {
     }
 
     @Test
-    void moneyThatAConditionStoppedMovesAgainWhenTheCouncilSaysOnceMoreThatItGoesOn() {
+    void fundsFrozenByALapsedConditionAreUnfrozenWhenTheCouncilApprovesAgain() {
         String id = propose(MACRO);
         next(id, "decide-gate");
         next(id, "screen-project");
@@ -395,7 +395,7 @@ class ProjectMoneyTest extends ProjectJourney {
     }
 
     @Test
-    void theProjectTellsWhatStandsAndHowFarItCame() {
+    void projectListsActiveContributionsWithReceivedAndSpentAmounts() {
         String id = propose(Map.of("screeningCost", of(1_000)));
         next(id, "decide-gate");
         String came = contribute(id, "Fundación Semilla", 40);
@@ -415,7 +415,7 @@ class ProjectMoneyTest extends ProjectJourney {
     }
 
     @Test
-    void whoDoesNotSeeAProjectIsToldNothingOfWhatIsGivenForIt() {
+    void contributionsAreHiddenFromUsersWhoCannotSeeTheProject() {
         String id = propose(Map.of("screeningCost", of(1_000)));
         String contribution = contribute(id, "Fundación Semilla", 40);
 

@@ -88,12 +88,12 @@ class QuestionsOfTheMethodTest {
     }
 
     @Test
-    void whyIsItABetForTheMediumAndLongTerm() {
+    void yearPageListsEarlierClosedYears() {
         page(path + "/years/" + (year + 1)).contains("Todos los años", ">" + year + "<", "Cerrado");
     }
 
     @Test
-    void howDoesCooperationLastWhenGovernmentsChange() {
+    void continuityPagesShowPlansGovernmentsAndSupportingInstitutions() {
         record(
                 path + "/continuity",
                 "{\"kind\":\"PLAN\",\"name\":\"Plan de desarrollo regional\",\"ends\":\"%d-12-31\"}"
@@ -104,14 +104,14 @@ class QuestionsOfTheMethodTest {
     }
 
     @Test
-    void whatSustainsItOverTime() {
+    void yearPagesShowSustainabilityFactorsAndTheActionToStrengthenThem() {
         page(path + "/years/" + year)
                 .contains("Factores de sostenibilidad", "El programa se quedó sin presupuesto", "Débil");
         page(path + "/years/" + (year + 1)).contains("Fortalecer");
     }
 
     @Test
-    void whatMakesFirmsComeAndStay() {
+    void servicePagesShowServicesAndDeliveryNotes() {
         String service = made(
                 "/services",
                 """
@@ -131,7 +131,7 @@ class QuestionsOfTheMethodTest {
     }
 
     @Test
-    void howIsItEvaluatedAndIsTheYearOnCourse() {
+    void yearsAndIndicatorPagesShowProgressAndBaseline() {
         String exports = indicator("INITIATIVE", "Talleres que exportan");
 
         page(path + "/years").contains("Plan", "Talleres que exportan", "En meta", "van en meta");
@@ -139,7 +139,7 @@ class QuestionsOfTheMethodTest {
     }
 
     @Test
-    void withWhichDesignIsItEvaluated() {
+    void resultsAndYearPagesShowTheEvaluationDesign() {
         String design =
                 """
                 {"data":{"initiativeWhat":"La red de compras","initiativeCriteria":"Que dure","initiativeBaseline":"Censo de talleres",
@@ -160,7 +160,7 @@ class QuestionsOfTheMethodTest {
     }
 
     @Test
-    void howDoFirmsThatTookPartCompareAndHowFarDoesThatGo() {
+    void yearPageAndReportSayWhenDataAreInsufficientToCompareFirms() {
         String told = "Datos insuficientes: hay datos de 0 que participaron y de 1 que no";
 
         page(path + "/years/" + year).contains("Ventas por taller", told);
@@ -168,7 +168,7 @@ class QuestionsOfTheMethodTest {
     }
 
     @Test
-    void whatIsTheDifferenceBetweenEvaluatingTheInitiativeAndTheCluster() {
+    void resultsPageSeparatesInitiativeAndClusterIndicators() {
         indicator("INITIATIVE", "Talleres certificados");
         indicator("CLUSTER", "Empleo de la cadena");
 
@@ -181,12 +181,12 @@ class QuestionsOfTheMethodTest {
     }
 
     @Test
-    void whichThemesDoesItWorkOn() {
+    void yearPageShowsActionsWithTheirTheme() {
         page(path + "/years/" + year).contains("Abrir un laboratorio", "Innovación");
     }
 
     @Test
-    void doesItSpeakForFirmsBeforeGovernment(
+    void representationIsListedAndForgedVersionsAreDetected(
             @Autowired RecordCheck records, @Autowired JdbcTemplate jdbc, @Autowired TransactionTemplate transaction) {
         made(
                 path + "/representation",
@@ -205,7 +205,7 @@ class QuestionsOfTheMethodTest {
     }
 
     @Test
-    void howIsTheStrategyToldToFirmsAndSociety() {
+    void communicationsPageShowsAudienceChannelMessageAndReach() {
         made(
                 path + "/communications",
                 """
@@ -218,7 +218,7 @@ class QuestionsOfTheMethodTest {
     }
 
     @Test
-    void whatLegalFormDoesItHaveAndWhatAreItsMembersBoundTo() {
+    void agreementPageShowsTheMembersRightsAndDuties() {
         Answer.of(
                 mvc,
                 200,
@@ -229,19 +229,19 @@ class QuestionsOfTheMethodTest {
     }
 
     @Test
-    void howIsItOrganised() {
+    void directionAndFoundingPagesShowTheTeamCouncilAndGroups() {
         page(path + "/direction").contains("Equipo", "Profesional", "Secretaría");
         page(path + "/founding")
                 .contains("Consejo Promotor", "9 de 9 puestos tienen titular", "Dirección", "Grupos de trabajo");
     }
 
     @Test
-    void whoDirectsItAndWithWhichProfile() {
+    void foundingPageShowsTheDirectorAndTheRequiredProfile() {
         page(path + "/founding").contains("director, del", "Estudios relacionados con la actividad");
     }
 
     @Test
-    void whoSitsInTheAdvisoryCouncil() {
+    void advisoryCouncilPageListsItsFirmsAndPosts() {
         String body = "/bodies/" + scene.initiative(stage).advisoryBody();
 
         assertThat(read(body).split("Empresa asesora \\d", -1)).hasSizeGreaterThan(9);
@@ -249,7 +249,7 @@ class QuestionsOfTheMethodTest {
     }
 
     @Test
-    void whatGoodDoesItDo() {
+    void yearPageShowsTheResultsForFirms() {
         page(path + "/years/" + year)
                 .contains("Resultados para las empresas", "Doce talleres venden por primera vez fuera");
     }

@@ -203,7 +203,7 @@ abstract class ReleasedData {
     }
 
     @Test
-    void oldStepsRaiseNoAlarmAndAreProvenFromTheUpgradeOn() {
+    void oldProcessStepsRaiseNoAlarmAndLaterTamperingIsDetected() {
         assertThat(steps.all()).isEmpty();
         String initiative = "/initiatives/" + people.initiative("Energía");
         for (String page : List.of(initiative + "/diagram", initiative + "/history/verification", "/audit/times")) {
@@ -232,7 +232,7 @@ abstract class ReleasedData {
 
     /** Data that the old audit log did not record are not reported as differences. */
     @Test
-    void whatWasWrittenThenIsCheckedWithoutThisServer(@TempDir Path folder) throws Exception {
+    void proofOfOldDataVerifiesOffline(@TempDir Path folder) throws Exception {
         String scope = Depth.isThorough() ? "/api/audit" : "/api/initiatives/" + people.initiative("Cafés Especiales");
         byte[] zip = client.bytes("auditor", scope + "/proof.zip");
         Path checkpoints = Path.of("src/test/resources/released", commit(), "data/checkpoints");
@@ -271,7 +271,7 @@ abstract class ReleasedData {
 
     /** Reads each list, and all details of its first element. */
     @Test
-    void everythingThatTheInterfaceToldIsToldStill() {
+    void releasedGetEndpointsReturnNoServerErrors() {
         List<String> paths = new JsonMapper()
                         .readTree(Path.of("src/test/resources/released", commit(), "openapi.json")
                                 .toFile())
@@ -312,7 +312,7 @@ abstract class ReleasedData {
     }
 
     @Test
-    void whoeverWasSignedInIsNotThrownOutWithAnError() {
+    void sessionFromBeforeTheUpgradeStillWorks() {
         String id = jdbc.queryForObject(
                 "SELECT session_id FROM spring_session WHERE principal_name = 'director' ORDER BY creation_time LIMIT 1",
                 String.class);

@@ -38,7 +38,7 @@ class ReleasedInterfaceTest {
     }
 
     @Test
-    void theInterfaceStillHasWhatWasReleased() {
+    void restApiHasNoBreakingChangesSinceTheRelease() {
         JsonNode released = read(release.resolve("openapi.json"));
         JsonNode corrected = json.readerForUpdating(released).readValue(read(release.resolve("corrected.json")));
         // A field was always required if the release itself rejected a request without it.
@@ -57,7 +57,7 @@ class ReleasedInterfaceTest {
     }
 
     @Test
-    void schemaNamesStay() {
+    void releasedSchemaNamesStillExist() {
         Set<String> gone = new TreeSet<>(
                 read(release.resolve("openapi.json")).at("/components/schemas").propertyNames());
         gone.removeAll(read(DOCUMENT).at("/components/schemas").propertyNames());
@@ -67,7 +67,7 @@ class ReleasedInterfaceTest {
     }
 
     @Test
-    void whateverIsTakenAwayIsNamed() {
+    void everyBreakingChangeIsReported() {
         JsonNode released = read(release.resolve("openapi.json"));
         JsonNode changed = released.deepCopy();
         ObjectNode paths = (ObjectNode) changed.path("paths");
@@ -100,7 +100,7 @@ class ReleasedInterfaceTest {
     }
 
     @Test
-    void formsStillAskWhatWasReleased() {
+    void formsKeepTheirReleasedFieldsAndOptions() {
         Map<String, Map<String, Set<String>>> now = files("forms", ".form")
                 .map(this::read)
                 .collect(Collectors.toMap(it -> it.path("id").asString(), it -> fields(it, "")));

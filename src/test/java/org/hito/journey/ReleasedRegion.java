@@ -75,7 +75,7 @@ abstract class ReleasedRegion {
     }
 
     @Test
-    void theFolderIsWhatRuns() throws IOException {
+    void deployedModelsEqualTheFilesInTheRegionFolder() throws IOException {
         String deployment = repository
                 .createProcessDefinitionQuery()
                 .processDefinitionKey("initiative-lifecycle")

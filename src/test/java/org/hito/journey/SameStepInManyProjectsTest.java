@@ -25,7 +25,7 @@ class SameStepInManyProjectsTest extends ProjectJourney {
     CurrentUser currentUser;
 
     @Test
-    void noTwoTasksOfAPersonReadTheSame() {
+    void tasksOfDifferentProjectsHaveDistinctLabels() {
         propose(Map.of("name", of("Compra de empaques")));
         propose(Map.of("name", of("Compra de fletes")));
 
@@ -42,7 +42,7 @@ class SameStepInManyProjectsTest extends ProjectJourney {
     }
 
     @Test
-    void whatFollowsAStepIsOfTheSameThing() {
+    void suggestedNextTaskBelongsToTheSameProject() {
         String held = propose(Map.of("name", of("Compra de empaques")));
         JsonNode hold = tasks("director", held).get(0);
         player.complete("director", initiative, hold, Map.of("decision", of("HOLD"), "until", of("2031-01-15")));

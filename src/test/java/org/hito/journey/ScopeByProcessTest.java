@@ -52,7 +52,7 @@ class ScopeByProcessTest extends InitiativeJourney {
         "Subsidio de emergencia al empleo, purpose=JOBS horizon=SHORT_TERM, Q30.3 Q30.7",
         "La dirección compra y decide por un banco que falta, institutionalGap=FILLS_GAP operativeTasks=DIRECTION decisions=DIRECTION, Q30.1 Q30.4 Q30.8"
     })
-    void getsExactlyTheFlagsOfWhatLiesOutsideIt(String name, String facts, String rules) {
+    void outOfScopeProjectGetsExactlyTheExpectedFlags(String name, String facts, String rules) {
         List<String> expected = List.of(rules.split(" "));
 
         String id = screened(name, Map.of(), told(facts));

@@ -40,7 +40,7 @@ class TimelineTest extends ProjectJourney {
     MovableClock clock;
 
     @Test
-    void everythingThatWaitsNamesSomebodyAndEveryOpenMilestoneADay() {
+    void everyPendingItemHasAnOwnerAndEveryOpenMilestoneADate() {
         List<JsonNode> lines = portfolio("auditor");
 
         assertThat(lines).as("all of the demonstration").hasSizeGreaterThanOrEqualTo(6);
@@ -70,7 +70,7 @@ class TimelineTest extends ProjectJourney {
     }
 
     @Test
-    void aMemberOfTheCouncilSeesWhatWaitsForTheCouncilAndNoRunningWork() {
+    void councilMemberSeesOnlyPendingVotes() {
         List<JsonNode> directors = portfolio("director");
         List<JsonNode> members = portfolio("council1");
 
@@ -81,7 +81,7 @@ class TimelineTest extends ProjectJourney {
     }
 
     @Test
-    void aLineTellsTheThreeThatWaitLongestAndCountsTheOthers() {
+    void rowShowsTheThreeOldestPendingItemsAndCountsTheRest() {
         JsonNode line = portfolio("director").stream()
                 .filter(it -> it.at("/initiative/id").asString().equals(energy()))
                 .findFirst()
@@ -102,7 +102,7 @@ class TimelineTest extends ProjectJourney {
     }
 
     @Test
-    void sumsOfMoneyAreThoseOfThePageOfFunding() {
+    void moneyTotalsMatchTheFundingTotals() {
         String page = page("director", "/cockpit?q=energia");
         JsonNode funding = client.get("director", "/api/initiatives/" + energy() + "/funding")
                 .must(200)
@@ -117,7 +117,7 @@ class TimelineTest extends ProjectJourney {
     }
 
     @Test
-    void theReportIsReadyForACommitteeOnPaperAndAsAWorkbook() throws Exception {
+    void portfolioReportIsAvailableAsPdfAndWorkbook() throws Exception {
         byte[] paper = client.bytes("director", "/api/portfolio/report");
         List<JsonNode> lines = portfolio("director");
 
@@ -170,7 +170,7 @@ class TimelineTest extends ProjectJourney {
     }
 
     @Test
-    void whatWaitsIsSaidInTheLanguageOfItsReader() {
+    void pendingItemsAreShownInTheReadersLanguage() {
         List<String> spanish = waiting(portfolio("director"));
         String page = client.page(as.session("director"), "/cockpit?lang=en");
 
@@ -184,7 +184,7 @@ class TimelineTest extends ProjectJourney {
     }
 
     @Test
-    void noNoticeStandsWhoseMatterHasLongPassed() {
+    void noNotificationIsOlderThanAYear() {
         assertThat(client.get("director", "/api/notices?limit=50")
                         .must(200)
                         .body()
@@ -262,7 +262,7 @@ class TimelineTest extends ProjectJourney {
     }
 
     @Test
-    void whatWaitsSaysTheSameDaysOnThePageOfItsInitiativeAndInTheTimeline() {
+    void pendingItemHasTheSameDatesOnTheInitiativePageAndTheTimeline() {
         JsonNode line = portfolio("director").stream()
                 .filter(it -> waiting(List.of(it)).stream().anyMatch(what -> what.startsWith("Retomar el asunto")))
                 .findFirst()

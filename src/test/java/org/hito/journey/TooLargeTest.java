@@ -26,7 +26,7 @@ class TooLargeTest {
 
     @ParameterizedTest
     @ValueSource(ints = {3_000_000, 12_000_000})
-    void theRefusalIsToldAndRecorded(int characters) {
+    void oversizedRequestIsRejectedAndAudited(int characters) {
         ApiClient client = new ApiClient(port);
         client.get("director", "/api/me").must(200);
         long before = newest();

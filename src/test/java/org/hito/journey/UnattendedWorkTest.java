@@ -29,7 +29,7 @@ class UnattendedWorkTest extends ProjectJourney {
     MovableClock clock;
 
     @Test
-    void aMatterPutOffWithoutADayWaitsForItsChairThenForTheNextOneUp() {
+    void matterAdjournedWithoutADateIsPendingForTheChairThenEscalated() {
         String project = propose(MACRO);
         while (tasks("chair", project).isEmpty()) {
             JsonNode task = tasks("director", project).get(0);
@@ -56,7 +56,7 @@ class UnattendedWorkTest extends ProjectJourney {
     }
 
     @Test
-    void theDemonstrationLeavesNothingToNobody() {
+    void demoDataHasNoUnattendedWork() {
         assertThat(paths("admin")).noneMatch(it -> it.equals("/initiatives"));
     }
 

@@ -75,7 +75,7 @@ class WorkingGroupTest {
     }
 
     @Test
-    void whoLeavesSeesNothingMoreAndGivesBackWhatTheyHad() {
+    void removedMemberLosesAccessAndTheirClaimedTaskIsReleased() {
         String id = player.propose("advisor9", initiative, Map.of());
         player.complete("director", initiative, open("director", id), Map.of());
         String task = open("advisor9", id).path("id").asString();
@@ -106,7 +106,7 @@ class WorkingGroupTest {
     }
 
     @Test
-    void whoLeftReadsNoEarlierDayEither() {
+    void removedMemberCannotReadTheProjectAsOfAnEarlierDate() {
         clock.moveTo(clock.instant());
         String project = "/api/projects/" + player.propose("advisor9", initiative, Map.of());
         String then = "?at=" + clock.instant();
@@ -129,7 +129,7 @@ class WorkingGroupTest {
     }
 
     @Test
-    void closedGroupEndsWhatItHasAndTakesNothingNew() {
+    void closedGroupContinuesItsProjectsButAcceptsNoNewOnes() {
         String id = player.propose("advisor9", initiative, Map.of());
         String path = "/api/groups/" + group + "/close";
         client.post("advisor9", path, Map.of("grounds", "No")).must(403);

@@ -77,7 +77,7 @@ class CalendarFileTest {
     }
 
     @Test
-    void files_kept_together_are_taken_apart_each_with_its_method() {
+    void concatenatedCalendarFilesAreSplitIntoTheOriginals() {
         String called = CalendarFile.invitation(SESSION, READER);
         String off = CalendarFile.invitation(changed(SESSION.start(), true), READER);
 

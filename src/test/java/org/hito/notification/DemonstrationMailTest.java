@@ -35,7 +35,7 @@ class DemonstrationMailTest {
     }
 
     @Test
-    void withAServerTheyLeave() {
+    void withAMailHostTheSmtpTransportIsUsed() {
         application.withPropertyValues("spring.mail.host=127.0.0.1").run(context -> assertThat(context)
                 .hasSingleBean(MailTransport.class)
                 .hasSingleBean(SmtpMailTransport.class));

@@ -47,7 +47,7 @@ class DirectorChangeNotificationTest {
     ApplicationEventPublisher events;
 
     @Test
-    void both_are_told_until_when() {
+    void directorAndActingDirectorAreNotifiedWithTheEndDate() {
         Stage stage = creation.registered();
         UUID other = creation.person("reemplazo", "PROFESSIONAL");
         for (UUID person : List.of(stage.director(), other)) {
@@ -73,7 +73,7 @@ class DirectorChangeNotificationTest {
 
     @ParameterizedTest
     @CsvSource({"SUCCESSOR, false, sucede a", "SUCCESSOR, true, sucede a", "STAND_IN, false, reemplaza a"})
-    void the_director_and_the_stand_in_are_both_notified_of_the_next_change(
+    void directorAndActingDirectorAreNotifiedOfTheNextChange(
             DirectorChangeKind kind, boolean standInStays, String verb) {
         Stage stage = creation.registered();
         UUID standIn = creation.person("reemplazo", "PROFESSIONAL");
@@ -117,7 +117,7 @@ class DirectorChangeNotificationTest {
     }
 
     @Test
-    void whoever_answered_a_finding_is_told_that_somebody_else_does() {
+    void previousOwnerIsNotifiedWhenAFindingIsReassigned() {
         UUID before = creation.person("antes", "PROFESSIONAL");
         UUID now = creation.person("ahora", "PROFESSIONAL");
         for (UUID person : List.of(before, now)) {

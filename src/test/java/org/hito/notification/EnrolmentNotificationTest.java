@@ -79,7 +79,7 @@ class EnrolmentNotificationTest {
     }
 
     @Test
-    void the_director_is_told_of_the_task_and_the_proposer_of_the_refusal_with_its_reasons_once() {
+    void directorIsNotifiedOfTheTaskAndProposerOnceOfTheRejectionWithItsReason() {
         String firm = proposed(professional);
         rounds.run();
         assertThat(door.to(stage.director())).singleElement().satisfies(it -> assertThat(it.subject())
@@ -105,7 +105,7 @@ class EnrolmentNotificationTest {
     }
 
     @Test
-    void an_acceptance_is_told_in_the_language_of_the_proposer() {
+    void acceptanceIsMailedInTheProposersLanguage() {
         reads("en");
         String firm = proposed(professional);
         decide("\"decision\":\"ENROL\"");
@@ -117,7 +117,7 @@ class EnrolmentNotificationTest {
     }
 
     @Test
-    void who_decides_on_an_own_proposal_and_who_has_left_the_team_are_not_told() {
+    void proposerIsNotNotifiedOfTheirOwnDecisionOrAfterLeavingTheTeam() {
         proposed(stage.director());
         decide("\"decision\":\"ENROL\"");
         assertThat(notices(stage.director())).isEmpty();

@@ -84,7 +84,7 @@ class FirmMailRequestsTest {
     }
 
     @Test
-    void a_firm_says_what_it_needs_at_an_address_that_opens_nothing_else() {
+    void firmReportsANeedThroughAMailedLink() {
         String firm = firm();
         contact(firm, "NEWS", "noticias@ejemplo.org");
         contact(firm, "SERVICES", "gerencia@ejemplo.org");
@@ -111,7 +111,7 @@ class FirmMailRequestsTest {
     }
 
     @Test
-    void the_address_that_takes_a_consent_back_never_ends() {
+    void consentWithdrawalLinkDoesNotExpire() {
         String firm = firm();
         contact(firm, "SERVICES", "taller@ejemplo.org");
         send(201, post(needs + "/questions"), asked(firm));
@@ -130,7 +130,7 @@ class FirmMailRequestsTest {
     }
 
     @Test
-    void a_question_that_was_taken_back_opens_nothing() {
+    void linkOfAWithdrawnQuestionReturnsNotFound() {
         String firm = firm();
         contact(firm, "SERVICES", "compras@ejemplo.org");
         String question = JsonPath.read(send(201, post(needs + "/questions"), asked(firm)), "$.id");
@@ -143,7 +143,7 @@ class FirmMailRequestsTest {
     }
 
     @Test
-    void nobody_is_asked_for_an_answer_that_nobody_would_read() {
+    void linkAcceptsNoAnswerAfterTheInitiativeIsWithdrawn() {
         String firm = firm();
         contact(firm, "SERVICES", "ventas@ejemplo.org");
         send(201, post(needs + "/questions"), asked(firm));
@@ -159,7 +159,7 @@ class FirmMailRequestsTest {
     }
 
     @Test
-    void what_an_answer_brought_is_asked_once_by_mail_and_told_once() {
+    void outcomeOfANeedIsRequestedOnceByMailAndCanBeReportedOnce() {
         String firm = firm();
         contact(firm, "SERVICES", "planta@ejemplo.org");
         String need = answered(firm);
@@ -200,7 +200,7 @@ class FirmMailRequestsTest {
     }
 
     @Test
-    void where_nobody_agreed_to_mail_somebody_of_the_team_calls() {
+    void teamGetsACallTaskWhenNoContactConsentedToMail() {
         String firm = firm();
         contact(firm, "NEWS", "otra@ejemplo.org");
         String need = answered(firm);
@@ -219,7 +219,7 @@ class FirmMailRequestsTest {
     }
 
     @Test
-    void a_firm_is_reminded_of_what_it_owes_and_says_when_it_pays() {
+    void firmIsRemindedOfAChargeAndPromisesAPaymentDate() {
         String firm = firm();
         String charge = owed(firm);
         String path = "/api/charges/" + charge;
@@ -267,7 +267,7 @@ class FirmMailRequestsTest {
     }
 
     @Test
-    void it_is_reminded_by_itself_before_the_last_day_and_after_it() {
+    void paymentRemindersAreSentAutomaticallyBeforeAndAfterTheDueDate() {
         String firm = firm();
         contact(firm, "SERVICES", "caja@ejemplo.org");
         LocalDate today = LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC);
@@ -302,7 +302,7 @@ class FirmMailRequestsTest {
     }
 
     @Test
-    void anAnnulledNeedTakesItsQuestionsAlong() {
+    void annullingANeedCancelsItsQuestions() {
         String firm = firm();
         contact(firm, "SERVICES", "bodega@ejemplo.org");
         List<String> both = List.of(answered(firm), answered(firm()));

@@ -71,7 +71,7 @@ class InvitedFirmsTest {
     }
 
     @Test
-    void whoever_wants_no_more_mail_is_asked_once_and_can_still_answer() {
+    void firmThatUnsubscribesGetsNoMoreMailButCanStillAnswer() {
         agreed();
         String encounter = convened();
         String mail = mail();
@@ -96,7 +96,7 @@ class InvitedFirmsTest {
     }
 
     @Test
-    void a_task_to_call_says_who_gets_mail_when_it_is_read() {
+    void callTaskShowsTheCurrentMailConsent() {
         convened();
         assertThat(task()).contains("Nadie de la empresa ha autorizado");
         agreed();

@@ -51,7 +51,7 @@ class InvitedPeopleTest {
     MovableClock clock;
 
     @Test
-    void whoeverIsInvitedByMailChoosesAPasswordAndIsIn() throws Exception {
+    void personInvitedByMailSetsAPasswordAndIsSignedIn() throws Exception {
         String mail = invited("Berta Ossa");
         String link = link(mail, "/invitation?token=");
         assertThat(kept(mail)).isEmpty();
@@ -72,7 +72,7 @@ class InvitedPeopleTest {
     }
 
     @Test
-    void anInvitationEndsAndAnotherOneTakesItsPlace() throws Exception {
+    void expiredInvitationCanBeReplacedByANewOne() throws Exception {
         String mail = invited("Hugo Paz");
         String link = link(mail, "/invitation?token=");
         clock.advance(Duration.ofDays(15));
@@ -91,7 +91,7 @@ class InvitedPeopleTest {
     }
 
     @Test
-    void aForgottenPasswordIsReplacedByMailAndNobodyLearnsWhoIsHere() throws Exception {
+    void passwordIsResetByMailWithoutRevealingWhetherTheAccountExists() throws Exception {
         String mail = invited("Lina Toro");
         mvc.perform(taking(link(mail, "/invitation?token="), PASSWORD)).andExpect(redirectedUrl("/"));
         door.gone.clear();

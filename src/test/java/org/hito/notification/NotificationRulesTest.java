@@ -82,7 +82,7 @@ class NotificationRulesTest {
     }
 
     @Test
-    void members_are_told_of_an_open_round_and_nobody_else() {
+    void onlyMembersAreNotifiedOfAnOpenRound() {
         Council council = scene.council(3);
         Before before = scene.called(council, "M1 Actores movilizados");
         rounds.run();
@@ -101,7 +101,7 @@ class NotificationRulesTest {
     }
 
     @Test
-    void what_was_sent_goes_after_ninety_days_and_is_counted() {
+    void sentMailsAreDeletedAfterNinetyDaysAndCounted() {
         Council council = scene.council(3);
         scene.called(council, "M1");
         rounds.run();
@@ -123,7 +123,7 @@ class NotificationRulesTest {
     }
 
     @Test
-    void minutes_are_told_to_whom_they_wait_for_while_they_do() {
+    void minutesAreMailedOnlyWhileTheRecipientsApprovalOrSignatureIsPending() {
         Council council = scene.council(3);
         UUID secretary = scene.person("secretary", "SECRETARY");
         UUID minutes = UUID.randomUUID();
@@ -152,7 +152,7 @@ class NotificationRulesTest {
     }
 
     @Test
-    void what_was_rolled_back_is_never_told() {
+    void rolledBackTransactionSendsNoMail() {
         Council council = scene.council(3);
         assertThatThrownBy(() -> scene.as(
                         council.director(),
@@ -167,7 +167,7 @@ class NotificationRulesTest {
     }
 
     @Test
-    void a_decision_is_told_to_members_and_team_but_not_to_whom_it_was_last_decided_by() {
+    void decisionIsMailedToMembersAndTeamExceptTheLastVoter() {
         Council council = scene.council(3);
         Before before = scene.called(council, "M1");
         rounds.run();
@@ -184,7 +184,7 @@ class NotificationRulesTest {
     }
 
     @Test
-    void each_is_told_once_however_often_one_goes_round() {
+    void repeatedDispatchSendsEachMailOnce() {
         Council council = scene.council(2);
         scene.called(council, "M1");
         rounds.run();
@@ -196,7 +196,7 @@ class NotificationRulesTest {
     }
 
     @Test
-    void everybody_reads_it_in_the_language_and_as_often_as_chosen() {
+    void mailFollowsEachRecipientsLanguageAndFrequency() {
         Council council = scene.council(3);
         UUID english = council.members().get(0);
         UUID daily = council.members().get(1);
@@ -230,7 +230,7 @@ class NotificationRulesTest {
     }
 
     @Test
-    void the_daily_mail_leaves_out_what_is_over_and_rests_on_days_off() {
+    void dailyDigestOmitsClosedVotesAndSkipsDaysOff() {
         Council council = scene.council(3);
         UUID daily = council.members().get(2);
         choose(daily, null, Frequency.DAILY);
@@ -255,7 +255,7 @@ class NotificationRulesTest {
     }
 
     @Test
-    void a_daily_mail_that_joins_sessions_touches_each_alone() {
+    void dailyDigestHasASeparateCalendarEntryForEachSession() {
         Council council = scene.council(2);
         UUID daily = council.members().get(1);
         scene.as(daily, () -> {
@@ -324,7 +324,7 @@ class NotificationRulesTest {
     }
 
     @Test
-    void whoever_has_not_voted_is_reminded_on_the_working_day_before_the_deadline_once() {
+    void nonVotersAreRemindedOnceOnTheWorkingDayBeforeTheDeadline() {
         Council council = scene.council(4);
         Before before = scene.called(council, "M1");
         scene.approve(before, 0);
@@ -355,7 +355,7 @@ class NotificationRulesTest {
     }
 
     @Test
-    void a_late_task_is_told_once_to_whoever_has_it_and_after_five_working_days_to_the_next_one_up() {
+    void overdueTaskIsMailedOnceToItsAssigneeAndEscalatedAfterFiveWorkingDays() {
         Council council = scene.council(1);
         UUID administrator = scene.person("administrator", "ADMINISTRATOR");
         UUID initiative = scene.begun(council);
@@ -409,7 +409,7 @@ class NotificationRulesTest {
     }
 
     @Test
-    void the_owner_and_the_team_hear_of_a_condition_that_comes_due_and_the_team_of_one_that_lapsed() {
+    void dueConditionIsMailedToOwnerAndTeamAndALapsedOneToTheDirector() {
         Council council = scene.council(1);
         Before before = scene.called(council, "M1");
         rounds.run();
@@ -442,7 +442,7 @@ class NotificationRulesTest {
     }
 
     @Test
-    void the_chair_and_the_director_hear_once_that_a_decision_is_to_be_reviewed() {
+    void chairAndDirectorAreNotifiedOnceWhenADecisionIsDueForReview() {
         Council council = scene.council(3);
         Before before = scene.called(council, "M1");
         rounds.run();
@@ -468,7 +468,7 @@ class NotificationRulesTest {
     }
 
     @Test
-    void the_owner_and_the_chair_hear_of_a_lapsed_condition_that_is_about_no_initiative() {
+    void ownerAndChairAreNotifiedOfALapsedConditionWithoutAnInitiative() {
         Council council = scene.council(2);
         Before before = scene.called(council, "M1");
         rounds.run();
@@ -491,7 +491,7 @@ class NotificationRulesTest {
     }
 
     @Test
-    void without_an_address_or_shut_out_nobody_is_written_to() {
+    void disabledPeopleAndPeopleWithoutAnAddressGetNoMail() {
         Council council = scene.council(3);
         jdbc.update(
                 "UPDATE person SET email = NULL WHERE id = ?", council.members().get(0));
@@ -507,7 +507,7 @@ class NotificationRulesTest {
     }
 
     @Test
-    void a_failing_server_loses_nothing_and_a_refused_address_stops_no_other() {
+    void mailIsRetriedAfterAServerFailureButNotAfterARejectedRecipient() {
         Council council = scene.council(2);
         door.shut = Optional.of(new SendFailed(FailureReason.UNREACHABLE, "no answer from <somebody@test.example>"));
         scene.called(council, "M1");
@@ -533,7 +533,7 @@ class NotificationRulesTest {
     }
 
     @Test
-    void a_claim_that_was_never_answered_runs_out_and_the_mail_goes_as_the_same() {
+    void expiredClaimResendsTheMailWithTheSameId() {
         Council council = scene.council(1);
         scene.called(council, "M1");
         rounds.run();

@@ -53,7 +53,7 @@ class NotificationWebTest {
     }
 
     @Test
-    void everybody_chooses_by_api() throws Exception {
+    void userSetsNotificationPreferencesThroughTheApi() throws Exception {
         String before = ok(get("/api/me/notifications").with(as.person("secretary")));
         assertThat(JsonPath.<String>read(before, "$.language")).isEqualTo("es");
         assertThat(JsonPath.<List<String>>read(before, "$.kinds[*].kind"))
@@ -73,7 +73,7 @@ class NotificationWebTest {
     }
 
     @Test
-    void what_does_not_exist_cannot_be_chosen() throws Exception {
+    void unknownKindFrequencyOrLanguageIsRejected() throws Exception {
         for (String body : List.of(
                 "{\"kinds\":{\"PIGEON\":\"DAILY\"}}",
                 "{\"kinds\":{\"TASK\":\"HOURLY\"}}",
@@ -89,7 +89,7 @@ class NotificationWebTest {
     }
 
     @Test
-    void the_same_on_a_page() throws Exception {
+    void userSetsNotificationPreferencesOnThePage() throws Exception {
         assertThat(status(post("/me/notifications")
                         .param("language", "en")
                         .param("ROUND_CLOSED", "NEVER")
@@ -100,7 +100,7 @@ class NotificationWebTest {
     }
 
     @Test
-    void an_administrator_sees_what_fails_but_not_what_is_written_and_lets_it_be_tried_again() throws Exception {
+    void administratorSeesMailFailuresWithoutContentAndCanRetry() throws Exception {
         door.shut = Optional.of(new SendFailed(FailureReason.UNREACHABLE, "connection refused"));
         Council council = scene.council(2);
         scene.called(council, "M1 que nadie más lee");
@@ -151,7 +151,7 @@ class NotificationWebTest {
     }
 
     @Test
-    void everybody_reads_the_own_mails_and_no_others() throws Exception {
+    void usersReadOnlyTheirOwnMails() throws Exception {
         Council council = scene.council(2);
         UUID member = council.members().get(0);
         scene.called(council, "M1");

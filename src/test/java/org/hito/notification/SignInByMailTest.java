@@ -128,7 +128,7 @@ class SignInByMailTest {
                 "{\"roles\":[\"AUDITOR\"]}",
                 "{\"email\":\"new@camara.example\"}"
             })
-    void a_link_stops_working(String change) throws Exception {
+    void linkStopsWorkingAfterExpiryOrAChangeOfSettingOrAccount(String change) throws Exception {
         Cookie browser = request(member);
         Matcher link = link(member);
         switch (change) {
@@ -233,7 +233,7 @@ class SignInByMailTest {
     }
 
     @Test
-    void only_another_administrator_ends_the_delay() throws Exception {
+    void onlyAnotherAdministratorsResetLinkLiftsThePasskeyDelay() throws Exception {
         UUID administrator = account("ADMINISTRATOR");
         resetByMail(administrator);
 

@@ -163,7 +163,7 @@ class SmtpIT {
     }
 
     @Test
-    void a_mail_arrives_in_both_forms_and_leads_to_the_thing() throws Exception {
+    void mailHasTextAndHtmlPartsThatLinkToTheRound() throws Exception {
         GreenMail smtp = started();
         Council council = scene.council(1);
         Before before = scene.called(council, "M1 Añoranza");
@@ -189,7 +189,7 @@ class SmtpIT {
     }
 
     @Test
-    void an_auditor_outside_gets_the_hash_of_a_checkpoint_once_a_day() {
+    void externalAuditorIsMailedACheckpointHashOnceADay() {
         GreenMail smtp = started();
         CheckpointMails outside = new CheckpointMails(
                 mails,
@@ -235,7 +235,7 @@ class SmtpIT {
     }
 
     @Test
-    void a_server_that_is_away_loses_nothing_and_harms_nothing(CapturedOutput output) throws Exception {
+    void mailsWaitWhileTheServerIsDownAndTheApplicationStaysHealthy(CapturedOutput output) throws Exception {
         Council council = scene.council(3);
         scene.called(council, "M1");
         rounds.run();
@@ -254,7 +254,7 @@ class SmtpIT {
     }
 
     @Test
-    void an_address_that_is_refused_waits_for_somebody_to_look() throws Exception {
+    void mailToARejectedRecipientIsMarkedRefused() throws Exception {
         Council council = scene.council(1);
         scene.called(council, "M1");
         try (ScriptedSmtp stubborn =
@@ -270,7 +270,7 @@ class SmtpIT {
     }
 
     @Test
-    void a_message_that_is_refused_for_good_is_told_to_the_administrator() throws Exception {
+    void permanentlyRejectedMessageIsReportedToTheAdministrator() throws Exception {
         Council council = scene.council(1);
         scene.called(council, "M1");
         try (ScriptedSmtp stubborn =
@@ -286,7 +286,7 @@ class SmtpIT {
     }
 
     @Test
-    void a_busy_server_is_asked_more_and_more_rarely_and_not_for_ever() throws Exception {
+    void temporaryFailureIsRetriedWithBackoffAndEventuallyAbandoned() throws Exception {
         Council council = scene.council(1);
         scene.called(council, "M1");
         try (ScriptedSmtp busy = new ScriptedSmtp(PORT).replying(ScriptedSmtp.END_OF_DATA, "451 4.3.2 later")) {
@@ -436,7 +436,7 @@ class SmtpIT {
     }
 
     @Test
-    void an_answer_that_is_lost_means_the_same_mail_again_and_its_message_id_says_so() throws Exception {
+    void lostServerReplyResendsTheMailWithTheSameMessageId() throws Exception {
         Council council = scene.council(1);
         scene.called(council, "M1");
         String first;
@@ -454,7 +454,7 @@ class SmtpIT {
     }
 
     @Test
-    void a_session_and_its_minutes_are_told_once_each_with_an_entry_for_calendars() throws Exception {
+    void sessionInvitationWithCalendarEntryAndSignatureRequestAreEachMailedOnce() throws Exception {
         GreenMail smtp = started();
         Council council = scene.council(3);
         UUID chair = council.members().get(0);

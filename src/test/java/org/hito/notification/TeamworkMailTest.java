@@ -58,7 +58,7 @@ class TeamworkMailTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"todo.assigned", "todo.completed", "comment.mentioned"})
-    void reachesOnlyTheTeam(String event) {
+    void teamworkMailIsSentOnlyToTeamMembers(String event) {
         CreationScene.Stage stage = creation.registered();
         UUID outsider = creation.person("externa", "PROFESSIONAL");
         Set<UUID> both = Set.of(stage.director(), outsider);

@@ -60,7 +60,7 @@ class WorkbookImportTest {
     }
 
     @Test
-    void aClusterOfSixYearsComesInWholeAndItsAnnulmentLeavesNothing() {
+    void sixYearClusterIsImportedCompletelyAndAnnulledCompletely() {
         SixYearCluster cluster = new SixYearCluster(scene.today, scene.mark, "Neira");
         JsonNode imported = cluster.importAndCompare(scene.api, scene.director);
         Stage stage = scene.stage(imported);
@@ -143,7 +143,7 @@ class WorkbookImportTest {
     }
 
     @Test
-    void onlyTheCouncilAnnulsWhatItHasConfirmed() {
+    void annullingAConfirmedImportRequiresACouncilVote() {
         Stage stage = scene.arrived();
         List<JsonNode> before = figures(stage);
         String batch = scene.add(stage, smallPast());
@@ -207,7 +207,7 @@ class WorkbookImportTest {
     }
 
     @Test
-    void onlyTheDirectorOfABroughtInInitiativeImportsAPast() {
+    void onlyTheDirectorOfAnImportedInitiativeCanImportItsHistory() {
         Stage stage = scene.arrived();
         String batch = scene.add(stage, smallPast());
         UUID stranger = scene.creation.registered().director();
@@ -316,7 +316,7 @@ class WorkbookImportTest {
     }
 
     @Test
-    void anInitiativeStaysWithTheProjectThatSomebodyHasWorkedOn() {
+    void annulmentKeepsTheInitiativeAndAProjectThatWasWorkedOn() {
         JsonNode imported = TestWorkbook.confirm(
                 scene.api,
                 201,
@@ -336,7 +336,7 @@ class WorkbookImportTest {
     }
 
     @Test
-    void aRowThatSaysWhatItsNumberMeansIsNotReadOtherwise() {
+    void rowsWithAConflictingUnitOrMeaningGetErrorsOrWarnings() {
         TestWorkbook workbook = indicator(new TestWorkbook(), past)
                 .row(
                         "Indicadores",

@@ -79,7 +79,7 @@ class CommunityWebIT {
     }
 
     @Test
-    void nameTerritoryAndColourHoldOnEveryPage() throws Exception {
+    void nameTerritoryAndColourAppearOnThePublicPage() throws Exception {
         mvc.perform(post(PAGE)
                         .param(CommunityProfile.NAME, "  Cámara de   Armenia ")
                         .param(CommunityProfile.TERRITORY, "Quindío")
@@ -102,7 +102,7 @@ class CommunityWebIT {
     }
 
     @Test
-    void whatCannotBeTakenIsSaidBesideWhatWasTypedAndNothingChanges() throws Exception {
+    void invalidSettingIsShownWithItsErrorAndNothingIsSaved() throws Exception {
         mvc.perform(post(PAGE)
                         .param(CommunityProfile.ZONE, "America/Lima")
                         .param(CommunityProfile.DAYS_OFF, "15/08 Fiestas\n31/02 nunca")
@@ -117,7 +117,7 @@ class CommunityWebIT {
     }
 
     @Test
-    void everyButtonSavesAllThatWasTypedAndLeavesAloneWhatSomebodyElseDecidedSince() throws Exception {
+    void savingStoresFieldsAndLogoWithoutOverwritingAConcurrentChange() throws Exception {
         String opened = Answer.of(mvc, 200, get(PAGE).with(as.visitor(admin)))
                 .replaceFirst("(?s).*name=\"_version\" value=\"([^\"]*)\".*", "$1");
         set(CommunityProfile.TERRITORY, "Quindío").andExpect(status().isOk());
@@ -139,7 +139,7 @@ class CommunityWebIT {
     }
 
     @Test
-    void allThatIsWrongIsSaidAtOnceAndAPictureThatWasTakenStaysTaken() throws Exception {
+    void allErrorsAreShownAtOnceAndTheUploadedLogoIsKept() throws Exception {
         var page = multipart(PAGE)
                 .file(new MockMultipartFile("picture", picture(Color.BLUE).getBytes()))
                 .param("MACRO_AMOUNT", "mucho")
@@ -155,7 +155,7 @@ class CommunityWebIT {
     }
 
     @Test
-    void zoneAndDaysOffMoveWhatIsReckonedFromNowOn() throws Exception {
+    void changedTimeZoneAndDaysOffApplyToDateCalculations() throws Exception {
         LocalDate tuesday = LocalDate.of(2027, 9, 14);
         assertThat(days.isWorkingDay(tuesday)).isTrue();
 
@@ -167,7 +167,7 @@ class CommunityWebIT {
     }
 
     @Test
-    void aCommunityElsewhereHasTheHolidaysOfItsCountryOrNone() throws Exception {
+    void holidaysFollowTheConfiguredCountryOrNone() throws Exception {
         LocalDate independenceOfColombia = LocalDate.of(2027, 7, 20);
         LocalDate independenceOfPeru = LocalDate.of(2027, 7, 28);
         assertThat(days.isWorkingDay(independenceOfColombia)).isFalse();
@@ -181,7 +181,7 @@ class CommunityWebIT {
     }
 
     @Test
-    void aThresholdOfTheInstallationHoldsUntilTheCommunitySetsItsOwn() throws Exception {
+    void communityThresholdOverridesTheServerSettingAndMustBeANumber() throws Exception {
         set("MACRO_AMOUNT", "2.500.000.000")
                 .andExpect(jsonPath("$.value").value("2500000000"))
                 .andExpect(jsonPath("$.configured").value("1000000000"));
@@ -189,7 +189,7 @@ class CommunityWebIT {
     }
 
     @Test
-    void aLogoIsDrawnAnewAndOneThatWouldNotBeSeenIsRefused() throws Exception {
+    void logoIsServedAsPngAndNearlyWhiteOrInvalidImagesAreRejected() throws Exception {
         String name = com.jayway.jsonpath.JsonPath.read(
                 mvc.perform(multipart("/api/community/logo")
                                 .file(picture(Color.BLUE))
@@ -215,7 +215,7 @@ class CommunityWebIT {
     }
 
     @Test
-    void anOversizedLogoIsToldWhichLimitItExceeds() throws Exception {
+    void oversizedLogoErrorNamesTheExceededLimit() throws Exception {
         ByteArrayOutputStream wide = new ByteArrayOutputStream();
         ImageIO.write(new BufferedImage(6001, 1, BufferedImage.TYPE_INT_RGB), "png", wide);
 
@@ -232,7 +232,7 @@ class CommunityWebIT {
     }
 
     @Test
-    void theStartPageSaysWhatIsToDoToWhoeverAdministers() throws Exception {
+    void homePageShowsTheSetupChecklistOnlyToAdministrators() throws Exception {
         UUID director = people.person("ana", "DIRECTOR");
 
         mvc.perform(get("/").with(as.visitor(admin)))

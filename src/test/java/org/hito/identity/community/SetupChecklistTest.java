@@ -17,7 +17,7 @@ class SetupChecklistTest {
     }
 
     @Test
-    void theNextOneIsTheFirstThatCannotWait() {
+    void nextStepIsTheFirstUnfinishedStepThatIsNotOptional() {
         assertThat(SetupChecklist.statuses(List.of(
                         new Step("NAME", true, false, false),
                         new Step("MAIL", false, true, false),
@@ -29,7 +29,7 @@ class SetupChecklistTest {
     }
 
     @Test
-    void nothingIsLeftOnceACouncilHasMet() {
+    void checklistIsEmptyOnceACouncilHasMet() {
         assertThat(SetupChecklist.statuses(
                         List.of(new Step("NAME", false, false, false), new Step("SESSION", true, false, true))))
                 .isEmpty();

@@ -21,13 +21,13 @@ class NameVariantsTest {
         "María del Carmen Ruiz, María Ruiz|Carmen Ruiz, María del Carmen",
         "Luis de la Cruz Gil, Luis de la Cruz|Luis Gil|Cruz Gil, ''",
     })
-    void forms_of_three_words(String name, String telling, String given) {
+    void threeWordNamesYieldTheirShortForms(String name, String telling, String given) {
         assertThat(words(name, false)).containsExactlyInAnyOrder(telling.split("\\|"));
         assertThat(String.join("|", words(name, true))).isEqualTo(given);
     }
 
     @Test
-    void of_four_words_the_first_two_are_given_names() {
+    void firstTwoWordsOfAFourWordNameAreGivenNames() {
         assertThat(words("Juan Carlos Pérez Gómez", false))
                 .hasSize(9)
                 .contains("Juan Pérez", "Juan Carlos Pérez", "Carlos Pérez", "Pérez Gómez", "Juan Gómez");
@@ -44,7 +44,7 @@ class NameVariantsTest {
                 "de la",
                 "Mesa para quejas, reclamos, ideas, elogios y otras peticiones"
             })
-    void other_names_have_none(String name) {
+    void tooShortOrTooLongNamesHaveNoVariants(String name) {
         assertThat(NameVariants.of(name)).isEmpty();
     }
 
@@ -57,7 +57,7 @@ class NameVariantsTest {
         "Juan Pérez, Juan, false",
         "Juan Juan, Juan Pérez, false",
     })
-    void somebody_else_has_the_same_words_in_that_order(String words, String name, boolean fits) {
+    void variantMatchesANameThatHasItsWordsInTheSameOrder(String words, String name, boolean fits) {
         assertThat(NameVariants.fits(words, name)).isEqualTo(fits);
     }
 

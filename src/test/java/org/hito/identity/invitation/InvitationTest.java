@@ -80,7 +80,7 @@ class InvitationTest {
     }
 
     @Test
-    void whoeverOpensTheLinkAgainIsLedIn() throws Exception {
+    void usedInvitationLinkLeadsToTheHomePageOrOffersSignIn() throws Exception {
         String sent = asked("{\"displayName\":\"Nora Díaz Luna\"}")
                 .andReturn()
                 .getResponse()
@@ -104,7 +104,7 @@ class InvitationTest {
     }
 
     @Test
-    void whereBrowsersUseNoPasskeysThePageSaysSoInsteadOfAskingForOne() throws Exception {
+    void passkeyPageExplainsThatAnIpAddressCannotUsePasskeys() throws Exception {
         mvc.perform(get("/me/passkeys").with(as.visitor("admin")))
                 .andExpect(content().string(containsString("id=\"confirm-identity\"")));
         mvc.perform(get("http://127.0.0.1/me/passkeys").with(as.visitor("admin")))
@@ -115,7 +115,7 @@ class InvitationTest {
     }
 
     @Test
-    void soDoesAPlaceInTheTeamOfAnInitiativeWithItsRole() throws Exception {
+    void invitationCanAssignAVacantTeamPositionWithItsRole() throws Exception {
         UUID initiative = scene.registered().initiative();
         jdbc.sql("DELETE FROM initiative_member WHERE initiative = ? AND role = 'SECRETARY'")
                 .param(initiative)
@@ -147,7 +147,7 @@ class InvitationTest {
     }
 
     @Test
-    void aSeatComesWithTheInvitationAndGoesWhenItIsWithdrawn() throws Exception {
+    void invitationAssignsASeatAndWithdrawingItVacatesTheSeat() throws Exception {
         UUID seat = vacantSeat();
         asked("{\"displayName\":\"Eva Mora\",\"roles\":[\"AUDITOR\"],\"seat\":\"" + seat + "\"}")
                 .andExpect(status().isUnprocessableContent())

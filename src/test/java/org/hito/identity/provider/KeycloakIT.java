@@ -91,7 +91,7 @@ class KeycloakIT {
     }
 
     @Test
-    void aGroupGivesARoleAndTakesIt() throws Exception {
+    void groupMembershipGrantsAndRevokesARole() throws Exception {
         TwoServersBrowser browser = new TwoServersBrowser(port);
 
         browser.open("/initiatives").follow("Ingresar con Keycloak").send(AT_KEYCLOAK, LAURA);
@@ -124,7 +124,7 @@ class KeycloakIT {
     }
 
     @Test
-    void whoeverHasAnAccountJoinsItAndNotByTheSameMail() throws Exception {
+    void existingUserMustLinkTheProviderAccountBecauseEmailAloneDoesNotMatch() throws Exception {
         String password = "cuatro hitos en marcha";
         testPeople.withPassword("keycloak-admin", password, Role.ADMINISTRATOR);
         PersonView here = testPeople.withPassword("pedro-z", password, Role.PROFESSIONAL);
@@ -164,7 +164,7 @@ class KeycloakIT {
     }
 
     @Test
-    void anAdministratorOpensAnAccountForWhoeverTried() throws Exception {
+    void administratorCreatesAnAccountForARejectedProviderUser() throws Exception {
         testPeople.withPassword("keycloak-opener", "cuatro hitos en marcha", Role.ADMINISTRATOR);
         VerifiedAccount account =
                 new VerifiedAccount("keycloak", keycloak.issuer(), "sofia", Map.of("name", "Sofía Ángel Ríos"));
@@ -183,7 +183,7 @@ class KeycloakIT {
     }
 
     @Test
-    void whatWasSaidToSomebodyElseLetsNobodyIn() throws Exception {
+    void tokenIssuedForAnotherClientIsRejected() throws Exception {
         TwoServersBrowser browser = new TwoServersBrowser(port);
 
         browser.open("/sign-in").follow("Ingresar con Other").send(AT_KEYCLOAK, LAURA);
@@ -194,7 +194,7 @@ class KeycloakIT {
     }
 
     @Test
-    void anAnswerThatNobodyAskedForLetsNobodyIn() throws Exception {
+    void unsolicitedCallbackAndUnknownProviderAreRejected() throws Exception {
         TwoServersBrowser browser = new TwoServersBrowser(port);
 
         assertThat(browser.open("/login/oauth2/code/keycloak?code=x&state=y").status())
@@ -203,7 +203,7 @@ class KeycloakIT {
     }
 
     @Test
-    void theWayBackLeadsToTheProxyWhereTheBrowserIs() throws Exception {
+    void redirectUriUsesTheForwardedHostAndProtocol() throws Exception {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://localhost:" + port + "/sign-in/with/keycloak"))
                 .header("X-Forwarded-Proto", "https")
                 .header("X-Forwarded-Host", "hito.example.org")

@@ -140,7 +140,7 @@ class RoleRulesTest {
                 CLIENT + "registration.chamber.client-secret | '' | registration.chamber.client-secret is missing",
                 CLIENT + "provider.chamber.issuer-uri | '' | provider.chamber.issuer-uri is missing"
             })
-    void whatCannotBeMeantIsToldAtTheStart(String setting, String value, String told) {
+    void invalidRoleRuleStopsStartupWithAnExplanation(String setting, String value, String told) {
         settings.withProperty(setting, value);
 
         assertThatThrownBy(() -> new RoleRules(settings, new IdentityProviders(settings)))

@@ -23,7 +23,7 @@ class BehindProxyIT {
     TestPeople people;
 
     @Test
-    void signingInStaysWhereTheBrowserIs() throws Exception {
+    void signInRedirectsToARelativeUrlAndSetsSecureCookies() throws Exception {
         people.withPassword("proxied", PASSWORD, Role.AUDITOR);
         PlainBrowser browser = from("198.51.100.1");
 
@@ -40,7 +40,7 @@ class BehindProxyIT {
 
     /** A passkey must be bound to the host name in the browser's URL, or the browser will not create it. */
     @Test
-    void aPasskeyIsMadeForWhereTheBrowserIs() throws Exception {
+    void passkeyRelyingPartyIsTheForwardedHost() throws Exception {
         people.withPassword("keyed", PASSWORD, Role.AUDITOR);
         PlainBrowser browser = from("198.51.100.4");
         browser.signIn("keyed", PASSWORD);
@@ -51,7 +51,7 @@ class BehindProxyIT {
     }
 
     @Test
-    void whoGuessesFromOneAddressLocksOutNobodyAtAnother() throws Exception {
+    void signInIsThrottledPerForwardedClientAddress() throws Exception {
         people.withPassword("guessed", PASSWORD);
         PlainBrowser guesser = from("198.51.100.2");
         for (int i = 0; i < 5; i++) {

@@ -95,7 +95,7 @@ class BelowPathIT {
     }
 
     @Test
-    void everyLinkOfAPageLeadsSomewhere() throws Exception {
+    void linksOnTheMainPagesHaveThePrefixAndResolve() throws Exception {
         people.withPassword("below", PASSWORD, Role.values());
         PlainBrowser browser = new PlainBrowser("http://localhost:" + port + "/hito", Map.of());
         browser.signIn("below", PASSWORD);
@@ -127,7 +127,7 @@ class BelowPathIT {
     }
 
     @Test
-    void aStrangerIsLedToTheSignInAndBack() throws Exception {
+    void anonymousUserIsRedirectedToSignInWithAReturnPath() throws Exception {
         PlainBrowser browser = new PlainBrowser("http://localhost:" + port + "/hito", Map.of());
 
         assertThat(browser.get("/people?q=x").headers().firstValue("Location"))
@@ -136,7 +136,7 @@ class BelowPathIT {
     }
 
     @Test
-    void whatIsSaidByAProxyThatNobodyNamedIsNotBelieved() throws Exception {
+    void forwardedHeadersFromAnUntrustedProxyAreIgnored() throws Exception {
         people.withPassword("forged", PASSWORD);
         String root = "http://localhost:" + port + "/hito";
         for (int i = 0; i < 5; i++) {

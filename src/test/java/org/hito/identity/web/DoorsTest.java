@@ -46,7 +46,7 @@ class DoorsTest {
                 "/.env",
                 "/WEB-INF/web.xml"
             })
-    void unknownPathsAreFoundByNobody(String path) throws Exception {
+    void unknownPathsAreRejectedWithOrWithoutSignIn(String path) throws Exception {
         for (String method : new String[] {"GET", "POST", "PUT", "DELETE"}) {
             mvc.perform(request(HttpMethod.valueOf(method), java.net.URI.create(path)))
                     .andExpect(result -> assertThat(result.getResponse().getStatus())
@@ -60,7 +60,7 @@ class DoorsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"/api", "/api/nothing", "/api/nothing/here"})
-    void whatTheApiDoesNotKnowIsNotThereForAnybody(String path) throws Exception {
+    void unknownApiPathReturnsANotFoundProblem(String path) throws Exception {
         mvc.perform(get(path))
                 .andExpect(status().isNotFound())
                 .andExpect(header().string("Content-Type", "application/problem+json"));
@@ -68,13 +68,13 @@ class DoorsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"/sign-in", "/actuator/health", "/v3/api-docs"})
-    void someDoorsAreOpen(String path) throws Exception {
+    void publicEndpointsNeedNoAuthentication(String path) throws Exception {
         mvc.perform(get(path)).andExpect(status().isOk());
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"/api/me", "/api/tokens", "/api/people"})
-    void theApiAsksForAToken(String path) throws Exception {
+    void apiRequiresAValidToken(String path) throws Exception {
         mvc.perform(get(path))
                 .andExpect(status().isUnauthorized())
                 .andExpect(header().string("WWW-Authenticate", "Bearer realm=\"hito\""))
@@ -83,18 +83,18 @@ class DoorsTest {
     }
 
     @Test
-    void theApiKnowsNoCookies() throws Exception {
+    void apiRejectsSessionCookies() throws Exception {
         mvc.perform(get("/api/me").cookie(new Cookie("SESSION", as.session("director"))))
                 .andExpect(status().isUnauthorized());
     }
 
     @Test
-    void pagesKnowNoTokens() throws Exception {
+    void pagesRejectBearerTokens() throws Exception {
         mvc.perform(get("/me").header("Authorization", as.bearer("director"))).andExpect(status().isFound());
     }
 
     @Test
-    void aFormFromElsewhereIsRefused() throws Exception {
+    void formWithoutAValidCsrfTokenIsRejected() throws Exception {
         Cookie session = new Cookie("SESSION", as.session("director"));
         mvc.perform(post("/me/tokens").cookie(session)).andExpect(status().isForbidden());
         mvc.perform(post("/me/tokens").cookie(session).with(csrf().useInvalidToken()))
@@ -105,7 +105,7 @@ class DoorsTest {
     }
 
     @Test
-    void everyAnswerTellsTheBrowserWhatToTrust() throws Exception {
+    void responsesCarrySecurityHeaders() throws Exception {
         for (String path : new String[] {"/sign-in", "/nothing", "/api/me"}) {
             mvc.perform(get(path).secure(true))
                     .andExpect(header().string(

@@ -16,7 +16,7 @@ class DoubleClickTest {
     FindByIndexNameSessionRepository<? extends Session> sessions;
 
     @Test
-    void bothGoThroughAndTheLaterNoticeCounts() {
+    void concurrentSessionWritesBothSucceedAndTheLaterFlashMessageWins() {
         assertThat(noticeAfterBoth(sessions)).isEqualTo("second");
     }
 

@@ -117,7 +117,7 @@ class PeopleTest {
     }
 
     @Test
-    void allThatIsWrongIsToldAtOnce() throws Exception {
+    void allValidationErrorsAreReportedAtOnce() throws Exception {
         mvc.perform(
                         post("/api/people")
                                 .with(as.person("admin"))
@@ -139,7 +139,7 @@ class PeopleTest {
     }
 
     @Test
-    void takingARoleEndsSessionsAtOnce() throws Exception {
+    void revokingARoleEndsSessionsImmediately() throws Exception {
         PersonView person = people.add("demoted", Role.ADMINISTRATOR, Role.DIRECTOR);
         Cookie session = new Cookie("SESSION", as.session("demoted"));
         mvc.perform(get("/people").cookie(session)).andExpect(status().isOk());
@@ -151,7 +151,7 @@ class PeopleTest {
     }
 
     @Test
-    void aRoleGivenCountsInTheSessionThatIsOpen() throws Exception {
+    void grantedRoleAppliesToAnOpenSession() throws Exception {
         PersonView person = people.add("promoted");
         Cookie session = new Cookie("SESSION", as.session("promoted"));
         mvc.perform(get("/people").cookie(session)).andExpect(status().isForbidden());
@@ -160,7 +160,7 @@ class PeopleTest {
     }
 
     @Test
-    void disablingShutsEveryDoor() throws Exception {
+    void disablingAPersonBlocksSessionsTokensAndThePassword() throws Exception {
         PersonView person = people.withPassword("shut-out", PASSWORD);
         Cookie session = new Cookie("SESSION", as.session("shut-out"));
         String bearer = as.bearer("shut-out");
@@ -254,7 +254,7 @@ class PeopleTest {
     }
 
     @Test
-    void theListIsPagedByKey() throws Exception {
+    void peopleListUsesKeysetPagination() throws Exception {
         for (String name : List.of("zz-page-c", "zz-page-a", "zz-page-b")) {
             people.add(name);
         }

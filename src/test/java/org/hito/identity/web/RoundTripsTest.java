@@ -24,7 +24,7 @@ class RoundTripsTest {
     As as;
 
     @Test
-    void aTokenWithItsPersonAndRolesIsOneStatement() throws Exception {
+    void tokenPersonAndRolesAreLoadedInOneStatement() throws Exception {
         var director = as.person("director");
         mvc.perform(get("/api/me").with(director)).andExpect(status().isOk());
         List<Statement> asked =
@@ -35,7 +35,7 @@ class RoundTripsTest {
     }
 
     @Test
-    void aPageReadsItsPersonOnce() throws Exception {
+    void pageLoadsTheCurrentUserOnce() throws Exception {
         var director = as.visitor("director");
         List<Statement> asked =
                 Statements.of(() -> mvc.perform(get("/me").with(director)).andExpect(status().isOk()));

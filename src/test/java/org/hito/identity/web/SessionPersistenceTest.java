@@ -20,7 +20,7 @@ class SessionPersistenceTest {
     FindByIndexNameSessionRepository<? extends Session> sessions;
 
     @Test
-    void pages_within_a_minute_write_nothing() {
+    void lastAccessTimeIsWrittenAtMostOnceAMinute() {
         String id = open(sessions, Duration.ofHours(8));
 
         assertThat(usedAt(sessions, id, BEGUN.plusSeconds(59))).isEqualTo(BEGUN);
@@ -28,14 +28,14 @@ class SessionPersistenceTest {
     }
 
     @Test
-    void a_short_session_is_kept_more_often() {
+    void lastAccessTimeOfAShortSessionIsWrittenMoreOften() {
         String id = open(sessions, Duration.ofSeconds(100));
 
         assertThat(usedAt(sessions, id, BEGUN.plusSeconds(11))).isEqualTo(BEGUN.plusSeconds(11));
     }
 
     @Test
-    void a_new_id_counts_at_once() {
+    void changedSessionIdIsStoredImmediately() {
         String id = open(sessions, Duration.ofHours(8));
 
         String next = renamed(sessions, id);

@@ -46,7 +46,7 @@ class SessionsOutlastIT {
     JdbcClient jdbc;
 
     @Test
-    void aSessionOutlastsTheApplicationAndEndsOnEveryNode() throws Exception {
+    void sessionWorksOnAnotherNodeUntilThePersonIsDisabled() throws Exception {
         PersonView person = people.add("survivor", Role.AUDITOR);
         String session = as.session("survivor");
         try (ConfigurableApplicationContext other = anotherNode()) {

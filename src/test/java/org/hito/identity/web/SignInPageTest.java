@@ -74,7 +74,7 @@ class SignInPageTest {
                 "/%0d%0aSet-Cookie:x",
                 " //evil.example"
             })
-    void signingInNeverLeadsElsewhere(String to) throws Exception {
+    void returnPathNeverPointsToAnotherSite(String to) throws Exception {
         people.person("elsewhere");
         String url = ReturnPath.checked(to);
         assertThat(url).satisfiesAnyOf(it -> assertThat(it).isEqualTo("/"), it -> assertThat(it)
@@ -83,7 +83,7 @@ class SignInPageTest {
     }
 
     @Test
-    void aSessionFromBeforeIsNotTakenOver() throws Exception {
+    void signInReplacesTheExistingSessionToPreventFixation() throws Exception {
         people.withPassword("fixed", PASSWORD);
         Cookie planted = new Cookie("SESSION", as.session("somebody-else"));
         Cookie own = mvc.perform(post("/sign-in")
@@ -111,14 +111,14 @@ class SignInPageTest {
     }
 
     @Test
-    void leavingEndsTheSession() throws Exception {
+    void signOutEndsTheSession() throws Exception {
         Cookie session = new Cookie("SESSION", as.session("leaver"));
         mvc.perform(post("/sign-out").with(csrf()).cookie(session)).andExpect(redirectedUrl("/sign-in?out"));
         mvc.perform(get("/me").cookie(session)).andExpect(status().isFound());
     }
 
     @Test
-    void outsideTheDemonstrationNobodyEntersWithoutAPassword() throws Exception {
+    void passwordlessDemoSignInIsUnavailableOutsideDemoMode() throws Exception {
         people.person("director");
         mvc.perform(post("/sign-in/demo").with(csrf()).param("username", "director"))
                 .andExpect(status().isNotFound())
@@ -128,7 +128,7 @@ class SignInPageTest {
     }
 
     @Test
-    void aFragmentAskedForByAStrangerLeavesThePage() throws Exception {
+    void anonymousHtmxRequestRedirectsTheWholePageToSignIn() throws Exception {
         mvc.perform(get("/me").header("HX-Request", "true"))
                 .andExpect(status().isUnauthorized())
                 .andExpect(header().string("HX-Redirect", "/sign-in"));

@@ -224,7 +224,7 @@ class TokensTest {
     }
 
     @Test
-    void noAreaMergesErasesOrDownloadsTheCommunity() throws Exception {
+    void areaScopedTokenCannotMergeEraseOrExportTheCommunity() throws Exception {
         String areas = Stream.of(TokenArea.values()).map(it -> "'" + it + "'").collect(Collectors.joining(","));
 
         assertThat(reachedBy(field(create("{'areas':[" + areas + "]}"), "token")))
@@ -237,7 +237,7 @@ class TokensTest {
     }
 
     @Test
-    void thePageOffersTheNarrowestTokenAndNeverReadsNoAreaAsAll() throws Exception {
+    void tokenPageDefaultsToTheNarrowestAreaAndRejectsAnEmptySelection() throws Exception {
         RequestPostProcessor visitor = as.visitor(owner.id());
 
         assertThat(mvc.perform(get("/me/tokens").with(visitor))

@@ -201,7 +201,7 @@ class LiveTablesIT {
     }
 
     @Test
-    void theTablesAnswerTheEuropeanIndicators() {
+    void assessmentsComputeTheEuropeanIndicatorsFromTheTables() {
         String energy = jdbc.queryForObject("SELECT id::text FROM initiative WHERE name LIKE 'Energía%'", String.class);
         String path = "/api/initiatives/" + energy + "/assessments/";
         List<JsonNode> items = list("secretary", path + "ecei");

@@ -452,7 +452,7 @@ class WebhooksTest {
     }
 
     @Test
-    void aRestoredCopySendsNothingUntilItIsConfirmed(@Autowired ApplicationContext context) throws Exception {
+    void restoredInstanceSendsNothingUntilItGoesLive(@Autowired ApplicationContext context) throws Exception {
         String initiative = newEvent();
         RestoredCopy copy = new RestoredCopy(context);
         try {
@@ -469,7 +469,7 @@ class WebhooksTest {
     }
 
     @Test
-    void withoutWebhooksTheDispatcherRestsUntilOneIsCreated() throws Exception {
+    void dispatcherSkipsRoundsWithoutWebhooksUntilOneIsCreated() throws Exception {
         assertThat(dispatcher.skipsRound()).isFalse();
         api(delete(path), 204);
         dispatch();

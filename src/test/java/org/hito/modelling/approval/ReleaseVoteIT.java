@@ -244,7 +244,7 @@ class ReleaseVoteIT extends ReleaseTestBase {
     }
 
     @Test
-    void goingBackSaysWhatWillBeUndone() throws Exception {
+    void revertingToAnEarlierReleaseWarnsOfTheChangesItUndoes() throws Exception {
         ModelRelease standard = releases.active();
         activate(Map.of(PHASE, shipped(PHASE).replace("Definir la visión", "Acordar la visión")));
         String loss = "Going back undoes the change to Step “Acordar la visión”";

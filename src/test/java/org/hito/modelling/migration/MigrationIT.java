@@ -207,7 +207,7 @@ class MigrationIT extends MigrationTestBase {
     }
 
     @Test
-    void aCorrectionShowsTheReasonAndGoesWithItsReview() {
+    void correctionTaskShowsTheReasonAndIsRemovedWithItsReview() {
         activateUnchecked(twoReviews());
         Stage stage = at("dos");
         creation.work(stage, data -> data.put("reviewDecision2", "SEND_BACK").put("reviewReason2", "Falta la firma"));
@@ -305,7 +305,7 @@ class MigrationIT extends MigrationTestBase {
     }
 
     @Test
-    void itRepairsAnInitiativeThatAFaultyModelBlocked() {
+    void migrationRepairsAnInitiativeBlockedByAFaultyModel() {
         activateUnchecked(
                 new Rewiring(withReview()).onlyIf("Task_review", "${neverSet}").files());
         Stage stage = at("formulate-hypothesis");
@@ -572,7 +572,7 @@ class MigrationIT extends MigrationTestBase {
     }
 
     @Test
-    void anOpenTaskFollowsTheNewModelAndThePastDoesNot() {
+    void openTaskFollowsTheNewModelAndAsOfViewsAreUnchanged() {
         clock.moveTo(clock.instant());
         activate(withCheckbox(withReview().files()));
         Stage stage = at("review");
@@ -672,7 +672,7 @@ class MigrationIT extends MigrationTestBase {
     }
 
     @Test
-    void onlyItsDirectorAndAdministratorsMigrateItAndOnlyAsRehearsed() {
+    void onlyTheDirectorAndAdministratorsMigrateAndAStaleRehearsalIsRejected() {
         Stage stage = at("formulate-hypothesis");
         UUID old = releases.active().id();
         UUID active = activate(withReview().files()).id();

@@ -52,7 +52,7 @@ class VotesEndWithInitiativeTest {
     }
 
     @Test
-    void votes_that_outlived_their_initiative_end_at_the_next_start() {
+    void openVotesOfAClosedInitiativeAreEndedAtStartup() {
         Stage stage = scene.registered();
         UUID item = asked(stage);
         jdbc.sql("UPDATE initiative SET status = 'CLOSED' WHERE id = ?")

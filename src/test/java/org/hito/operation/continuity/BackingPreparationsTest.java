@@ -67,7 +67,7 @@ class BackingPreparationsTest {
     As as;
 
     @Test
-    void anEndWaitsForTheDirectorFromNineMonthsBeforeUntilItIsPrepared() {
+    void directorHasATaskFromNineMonthsBeforeABackingEndsUntilItIsPrepared() {
         Before council = scene.council(3);
         LocalDate last = calendar.today().plusMonths(10);
         Backing plan = scene.as(council.director(), () -> add(council, "Plan de desarrollo", last));
@@ -94,7 +94,7 @@ class BackingPreparationsTest {
     }
 
     @Test
-    void whatIsNotedDownLateIsATaskAtOnceAndItsFormIsWhatThePageSays() throws Exception {
+    void backingThatEndsSoonOpensATaskImmediatelyAndItsAnswerIsStored() throws Exception {
         Before council = scene.council(3);
         Backing plan = scene.as(
                 council.director(),
@@ -117,7 +117,7 @@ class BackingPreparationsTest {
     }
 
     @Test
-    void policiesOfPhaseOneAndGovernmentsOfTheTerritoryAreKnownByThemselves() {
+    void phaseOnePoliciesAndLocalGovernmentsAreListedAutomatically() {
         Before council = scene.council(3);
         int year = calendar.today().getYear() + 3;
         jdbc.sql(
@@ -150,7 +150,7 @@ class BackingPreparationsTest {
     }
 
     @Test
-    void theDirectorActsTheCouncilReadsAndWhatWasTypedStays() throws Exception {
+    void directorAddsBackingsCouncilOnlyReadsAndInvalidInputIsKept() throws Exception {
         Before council = scene.council(3);
         String path = "/initiatives/" + council.initiative() + "/continuity";
         String sent = "{\"kind\":\"PLAN\",\"name\":\"Plan regional\",\"ends\":\""

@@ -16,7 +16,7 @@ class GovernmentTermsTest {
             new GovernmentTerms("*|Nación|2026-08-06|4; Antioquia|Gobernación|2027-12-31|4");
 
     @Test
-    void aTerritoryHasItsOwnGovernmentsAndThoseOfEverywhere() {
+    void territoryHasItsOwnAndTheNationalGovernments() {
         assertThat(TERMS.in("Medellín y ANTIOQUIA"))
                 .extracting(Term::government)
                 .containsExactly("Nación", "Gobernación");
@@ -33,7 +33,7 @@ class GovernmentTermsTest {
     }
 
     @Test
-    void aSettingThatIsWrittenWronglyTellsHowToWriteIt() {
+    void malformedLineIsRejectedAndQuotedInTheError() {
         for (String wrong : List.of(
                 "Antioquia|Gobernación", "*|Nación|2026-08-06|0", "Alcaldía | 31/02/2027 | 4", " | 31/12/2027 | 4")) {
             assertThatThrownBy(() -> GovernmentTerms.typed(wrong))

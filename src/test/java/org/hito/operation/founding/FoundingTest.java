@@ -88,7 +88,7 @@ class FoundingTest {
     JdbcClient jdbc;
 
     @Test
-    void what_was_designed_comes_into_being() {
+    void foundingTasksCreateTheDesignedAdvisoryCouncilDirectorPostAndGroups() {
         Stage stage = formalised();
         assertThat(scene.waiting(stage))
                 .containsExactlyInAnyOrder("record-launch", "name-advisers", "appoint-director", "propose-groups");
@@ -158,7 +158,7 @@ class FoundingTest {
     }
 
     @Test
-    void what_is_not_founded_is_justified_before_the_last_milestone() {
+    void foundingGapsAreJustifiedBeforeTheLastMilestone() {
         Stage stage = formalised();
         scene.workOn(stage, "record-launch");
         for (String step : List.of(
@@ -178,7 +178,7 @@ class FoundingTest {
     }
 
     @Test
-    void an_initiative_from_before_gets_its_tasks_once() {
+    void existingInitiativeGetsItsFoundingTasksOnce() {
         Stage stage = formalised();
         for (String step : List.of("name-advisers", "appoint-director", "propose-groups")) {
             scene.workOn(stage, step);
@@ -199,7 +199,7 @@ class FoundingTest {
     }
 
     @Test
-    void an_adviser_without_account_is_told_to_administrators_and_brings_the_task_back_once_there_is_one() {
+    void adviserWithoutAnAccountIsReportedAndCreatingItReopensTheTask() {
         String holder = "Ana " + UUID.randomUUID().toString().replaceAll("[^a-f]", "");
         Stage stage = formalised((designed, data) -> {
             community.takesPart(designed.initiative(), "Taller Ana", ActorKind.FIRM);

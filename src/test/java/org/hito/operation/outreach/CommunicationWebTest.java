@@ -42,7 +42,7 @@ class CommunicationWebTest {
     JdbcClient jdbc;
 
     @Test
-    void the_next_time_is_counted_from_the_last() {
+    void nextCommunicationIsDueOneIntervalAfterTheLast() {
         Stage stage = scene.registered();
         UUID director = stage.director();
         String path = "/initiatives/" + stage.initiative() + "/communications";

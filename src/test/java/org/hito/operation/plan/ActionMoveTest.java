@@ -26,7 +26,7 @@ class ActionMoveTest {
     private final YearAction fair = action("Feria", MONDAY.plusDays(9), MONDAY.plusDays(9), false);
 
     @Test
-    void a_delay_moves_the_chain_behind_it_by_the_same_working_days() {
+    void delayShiftsDependentActionsByTheSameWorkingDays() {
         List<ActionMove> moves = moved(List.of(study, agreement, course, fair), true);
 
         assertThat(moves)
@@ -38,7 +38,7 @@ class ActionMoveTest {
     }
 
     @Test
-    void what_is_done_stays_and_so_does_what_is_not_to_follow() {
+    void dependentActionsDoNotMoveIfCompletedOrIfCascadingIsOff() {
         assertThat(moved(List.of(study, agreement.progressed(100, null), course), true))
                 .hasSize(1);
         assertThat(moved(List.of(study, agreement, course), false))
@@ -48,7 +48,7 @@ class ActionMoveTest {
     }
 
     @Test
-    void what_has_begun_keeps_the_day_on_which_it_began() {
+    void startedActionKeepsItsStartDate() {
         YearAction early = agreement.progressed(20, null).begunBy(MONDAY);
         assertThat(early.start()).isEqualTo(MONDAY);
         assertThat(agreement.begunBy(MONDAY)).isEqualTo(agreement);
@@ -59,7 +59,7 @@ class ActionMoveTest {
     }
 
     @Test
-    void what_waits_for_several_moves_by_what_the_last_of_them_is_late() {
+    void actionWithSeveralPredecessorsShiftsByTheDelayOfTheLatest() {
         YearAction laboratory = action("Laboratorio", MONDAY, MONDAY.plusDays(1), false);
         YearAction opening = action("Apertura", MONDAY.plusDays(3), MONDAY.plusDays(3), false)
                 .waitingFor(List.of(study.id(), laboratory.id()));
@@ -74,7 +74,7 @@ class ActionMoveTest {
     }
 
     @Test
-    void what_follows_never_begins_on_the_day_on_which_the_other_ends() {
+    void dependentActionNeverStartsOnTheDayItsPredecessorEnds() {
         LocalDate friday = LocalDate.of(2026, 10, 30);
         YearAction network = action("Red", friday.minusDays(30), friday, false);
         YearAction telling = action("Contar", friday.plusDays(3), LocalDate.of(2026, 11, 6), true);

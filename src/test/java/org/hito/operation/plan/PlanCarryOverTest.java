@@ -27,7 +27,7 @@ class PlanCarryOverTest {
             action("Contar", "2026-11-02", "2026-12-10", true).waitingFor(List.of(exporting.id()));
 
     @Test
-    void who_waited_for_something_done_waits_for_nobody_else_instead() {
+    void dependencyOnACompletedActionIsDroppedNotReassigned() {
         List<YearAction> left = PlanCarryOver.of(List.of(exporting, laboratory, network, telling));
 
         assertThat(left)
@@ -39,7 +39,7 @@ class PlanCarryOverTest {
     }
 
     @Test
-    void what_waits_begins_once_those_before_it_have_ended() {
+    void carriedOverActionStartsAfterItsPredecessorsEnd() {
         List<YearAction> plan = PlanCarryOver.within(
                 PlanCarryOver.of(List.of(exporting, laboratory, network, telling)),
                 JANUARY,

@@ -62,7 +62,7 @@ class ActionLinksTest {
     MovableClock clock;
 
     @Test
-    void an_action_begins_once_its_indicator_has_a_baseline_and_the_page_leads_there() {
+    void actionNeedsABaselineToStartAndThePageLinksToItsForm() {
         Stage stage = scene.registered();
         YearAction network = planned("Crear la red", "Talleres en red");
         YearAction fair = planned("Ir a la feria", "Contactos").startingFrom(BigDecimal.valueOf(4));
@@ -99,7 +99,7 @@ class ActionLinksTest {
     }
 
     @Test
-    void an_owner_without_account_tells_one_action_by_a_link_until_it_ends() {
+    void ownerWithoutAnAccountReportsOneActionByLinkUntilTheLinkIsRevoked() {
         Stage stage = scene.registered();
         YearAction study = planned("Hacer el estudio", null);
         YearAction other = planned("Otra cosa secreta", null);
@@ -150,7 +150,7 @@ class ActionLinksTest {
     }
 
     @Test
-    void what_is_done_may_have_ended_before_today_and_what_is_not_cannot() {
+    void onlyACompletedActionCanHaveAPastEndDate() {
         Stage stage = scene.registered();
         YearAction study = planned("Hacer el estudio", null);
         String path = "/api" + begun(stage, List.of(study)) + "/actions/" + study.id();
@@ -164,7 +164,7 @@ class ActionLinksTest {
     }
 
     @Test
-    void an_action_that_did_not_wait_is_taken_and_stays_on_record() {
+    void startingBeforeAPredecessorEndsIsAllowedAndAudited() {
         Stage stage = scene.registered();
         YearAction study = planned("Hacer el estudio", null);
         YearAction byPage = planned("Abrir el local", null).waitingFor(List.of(study.id()));

@@ -11,7 +11,7 @@ class BeginYearTest {
     @ParameterizedTest
     @CsvSource({"true, 2026-09-30, 2026", "true, 2026-10-01, 2027", "true, 2026-12-20, 2027", "false, 2026-12-20, 2026"
     })
-    void what_is_brought_in_late_in_a_year_plans_the_next(boolean broughtIn, LocalDate today, int year) {
+    void initiativeImportedLateInTheYearPlansTheNextYear(boolean broughtIn, LocalDate today, int year) {
         assertThat(BeginYear.first(broughtIn, today)).isEqualTo(year);
     }
 }

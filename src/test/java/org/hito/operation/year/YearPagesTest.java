@@ -61,7 +61,7 @@ class YearPagesTest {
     AuditLog auditLog;
 
     @Test
-    void the_life_of_an_initiative_leads_to_its_years_also_when_it_is_over() {
+    void lifecycleDiagramLinksToItsYearsEvenAfterWithdrawal() {
         Stage stage = scene.registered();
         OperatingYear operatingYear = begun(stage);
         String life = "/initiatives/" + stage.initiative() + "/diagram";
@@ -81,7 +81,7 @@ class YearPagesTest {
     }
 
     @Test
-    void an_action_says_what_it_costs_and_how_it_is_measured() {
+    void actionShowsItsCostAndIndicator() {
         Stage stage = scene.registered();
         OperatingYear operatingYear = begun(stage);
         YearAction mission = YearAction.planned(

@@ -170,7 +170,7 @@ class ContactTest {
     }
 
     @Test
-    void a_withdrawn_consent_hides_the_person_and_an_erased_one_is_gone_everywhere_while_the_trail_verifies() {
+    void withdrawnConsentHidesAContactAndErasureRemovesItWithAnIntactAuditLog() {
         CreationScene.Stage stage = scene.registered();
         String firm = actor(stage);
         String person = "Rosa Elena " + UUID.randomUUID();
@@ -200,7 +200,7 @@ class ContactTest {
     }
 
     @Test
-    void who_was_named_before_consent_was_asked_for_is_read_by_the_team_until_it_is_erased() {
+    void legacyContactWithoutConsentIsVisibleOnlyToTheTeamUntilErased() {
         CreationScene.Stage stage = scene.registered();
         String person = "Ana Restrepo " + UUID.randomUUID();
         String firm = actor(stage, person);
@@ -225,7 +225,7 @@ class ContactTest {
     }
 
     @Test
-    void what_is_refused() {
+    void invalidContactRequestsAreRejected() {
         CreationScene.Stage stage = scene.registered();
         String firm = actor(stage);
         String path = "/api/actors/" + firm + "/contacts";

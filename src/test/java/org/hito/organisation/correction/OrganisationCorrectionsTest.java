@@ -76,7 +76,7 @@ class OrganisationCorrectionsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void anAnnulledFirmLeavesEverythingButThePast(boolean enrolled) {
+    void annulledFirmDisappearsFromListsButStaysInHistoryAndAsOfViews(boolean enrolled) {
         String initiative = "/initiatives/" + stage.initiative();
         String duplicate = register("Copia " + UUID.randomUUID(), null);
         api.call(
@@ -186,13 +186,13 @@ class OrganisationCorrectionsTest {
     }
 
     @Test
-    void anotherTeamsMemberStays() {
+    void firmProposedByAnotherTeamCannotBeAnnulled() {
         enrol();
         annul(409, scene.registered().director());
     }
 
     @Test
-    void anActorOfASubmittedDossierStays() {
+    void participantInASubmittedDossierCannotBeAnnulled() {
         scene.workUntilNothingWaits(stage);
         firm = jdbc.queryForObject(
                 "SELECT organisation::text FROM actor WHERE initiative = ? ORDER BY name LIMIT 1",

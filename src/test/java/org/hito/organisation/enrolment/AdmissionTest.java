@@ -70,7 +70,7 @@ class AdmissionTest {
     }
 
     @Test
-    void a_firm_of_another_region_stays_in_the_register_with_the_reasons_and_gets_no_free_service() {
+    void firmOutsideTheRegionIsListedAsNotAdmittedAndGetsNoFreeService() {
         Stage stage = scene.registered();
         named(stage, "Cali", false);
 
@@ -80,7 +80,7 @@ class AdmissionTest {
     }
 
     @Test
-    void what_is_not_known_yet_is_completed_in_the_register_and_the_firm_takes_part() {
+    void firmBecomesAParticipantOnceItsMissingDataAreCompleted() {
         Stage stage = scene.registered();
         named(stage, "Envigado", null);
         assertThat(standing(stage)).isEqualTo("TO_COMPLETE [\"NOT_CONSTITUTED\"]");
@@ -91,7 +91,7 @@ class AdmissionTest {
     }
 
     @Test
-    void a_firm_that_is_not_constituted_gets_a_free_service_once_it_is() {
+    void firmGetsAFreeServiceOnlyOnceItIsConstituted() {
         Stage stage = scene.registered();
         named(stage, "Envigado", null);
         completed(stage, false);
@@ -103,7 +103,7 @@ class AdmissionTest {
     }
 
     @Test
-    void a_firm_of_which_something_is_not_known_gets_nothing_that_is_for_participants() {
+    void firmWithMissingDataIsExcludedFromParticipantFeatures() {
         Stage stage = scene.registered();
         named(stage, null, null);
         assertThat(standing(stage)).startsWith("TO_COMPLETE");
@@ -135,7 +135,7 @@ class AdmissionTest {
     }
 
     @Test
-    void a_second_initiative_asks_for_the_identity_and_a_third_is_out_of_reach() {
+    void secondInitiativeRequiresAPrimaryIdentityAndAThirdIsRejected() {
         Stage first = scene.registered();
         Stage second = scene.registered();
         Stage third = scene.registered();
@@ -155,7 +155,7 @@ class AdmissionTest {
     }
 
     @Test
-    void who_only_gives_is_a_contributor() {
+    void organisationThatOnlyContributesIsListedAsAContributor() {
         Stage stage = scene.registered();
         send(
                 201,
@@ -171,7 +171,7 @@ class AdmissionTest {
     }
 
     @Test
-    void a_firm_of_earlier_days_goes_on_taking_part_until_the_director_decides() throws IOException {
+    void ineligibleLegacyParticipantAwaitsTheDirectorsDecision() throws IOException {
         Stage stage = scene.registered();
         named(stage, "Cali", false);
         jdbc.sql("DELETE FROM enrolment WHERE organisation = ?")
@@ -194,7 +194,7 @@ class AdmissionTest {
     }
 
     @Test
-    void a_proposal_that_lacked_something_tells_when_it_may_be_made_again() {
+    void incompleteProposalCanBeRepeatedOnceTheMissingDataAreAdded() {
         Stage stage = scene.registered();
         String made = "{\"data\":{\"name\":\"%s\",\"taxId\":\"%s\",\"kind\":\"FIRM\",\"constituted\":true}}";
         send(201, stage, post("/api/actors"), made.formatted(firm, TAX_ID));
@@ -221,7 +221,7 @@ class AdmissionTest {
     }
 
     @Test
-    void a_participant_that_turns_out_to_be_of_another_region_is_for_the_director_to_decide() {
+    void participantFoundToBeOutsideTheRegionAwaitsTheDirectorsDecision() {
         Stage stage = scene.registered();
         named(stage, "Envigado", true);
         assertThat(standing(stage)).isEqualTo("PARTICIPANT []");

@@ -84,7 +84,7 @@ class EnrolmentWebTest extends AuditedCommandsCheck {
     }
 
     @Test
-    void a_firm_that_is_not_eligible_is_told_every_reason_and_may_be_proposed_again_when_it_is() {
+    void ineligibleFirmGetsEveryReasonAndCanBeProposedAgain() {
         CreationScene.Stage stage = scene.registered();
         String taxId = firm(stage.director(), "Cali", false);
 
@@ -132,7 +132,7 @@ class EnrolmentWebTest extends AuditedCommandsCheck {
     }
 
     @Test
-    void a_firm_that_is_proposed_twice_before_either_is_decided_takes_part_in_both_and_in_no_third() {
+    void firmWithTwoPendingProposalsJoinsBothInitiativesButNotAThird() {
         CreationScene.Stage first = scene.registered();
         CreationScene.Stage second = scene.registered();
         String taxId = firm(first.director(), "Medellín", true);
@@ -157,7 +157,7 @@ class EnrolmentWebTest extends AuditedCommandsCheck {
     }
 
     @Test
-    void firms_that_become_one_declare_their_identity_among_two_initiatives_and_leave_the_third() {
+    void mergingEnrolledFirmsRequiresAPrimaryIdentityAndAtMostTwoInitiatives() {
         CreationScene.Stage first = scene.registered();
         CreationScene.Stage second = scene.registered();
         CreationScene.Stage third = scene.registered();
@@ -212,7 +212,7 @@ class EnrolmentWebTest extends AuditedCommandsCheck {
     }
 
     @Test
-    void a_request_is_declined_with_reasons_or_taken_back() {
+    void enrolmentRequestCanBeDeclinedOrWithdrawnWithAReason() {
         CreationScene.Stage stage = scene.registered();
         request(201, stage, firm(stage.director(), "Bello", true));
         decide(stage, "\"decision\":\"DECLINE\",\"grounds\":\"La cadena ya está cubierta.\"");
@@ -228,7 +228,7 @@ class EnrolmentWebTest extends AuditedCommandsCheck {
     }
 
     @Test
-    void a_firm_identifies_with_no_initiative_that_declined_it_or_closed() {
+    void primaryIdentityIsClearedWhenItsInitiativeDeclinesTheFirmOrCloses() {
         CreationScene.Stage first = scene.registered();
         CreationScene.Stage second = scene.registered();
         String taxId = firm(first.director(), "Bello", true);
@@ -265,7 +265,7 @@ class EnrolmentWebTest extends AuditedCommandsCheck {
     }
 
     @Test
-    void requests_go_with_their_initiative() {
+    void withdrawingAnInitiativeDropsItsEnrolmentRequests() {
         CreationScene.Stage stage = scene.registered();
         String made = request(201, stage, firm(stage.director(), "Bello", true));
 
@@ -281,7 +281,7 @@ class EnrolmentWebTest extends AuditedCommandsCheck {
     }
 
     @Test
-    void who_proposes_and_what_is_refused() {
+    void proposalsFromOutsidersOrWithInvalidDataAreRejected() {
         CreationScene.Stage stage = scene.registered();
         String taxId = firm(stage.director(), "Bello", true);
         CreationScene.Stage stranger = scene.registered();

@@ -36,13 +36,13 @@ class FirmEligibilityTest {
         "ACADEMIA, true,  Envigado,     FINAL_GOODS, 0, NOT_A_FIRM",
         ",         true,  Envigado,     FINAL_GOODS, 0, NOT_A_FIRM"
     })
-    void one_thing_that_is_wrong_is_named(
+    void singleFailedCriterionIsReported(
             ActorKind kind, Boolean constituted, String municipality, ChainLink link, int others, String reason) {
         assertThat(reasons(kind, null, constituted, municipality, link, others)).containsExactly(reason);
     }
 
     @Test
-    void everything_that_is_wrong_is_named() {
+    void allFailedCriteriaAreReported() {
         assertThat(reasons(ActorKind.MEDIA, null, null, "Bogotá", null, 3))
                 .containsExactly("NOT_A_FIRM", "OUTSIDE_REGION", "NOT_CONSTITUTED", "NO_CHAIN_LINK", "TWO_INITIATIVES");
     }

@@ -40,7 +40,7 @@ class LeftOutTest {
     JdbcTemplate jdbc;
 
     @Test
-    void a_dropped_commitment_outlives_its_actor() {
+    void removingAParticipantWithADroppedCommitmentMatchesTheAuditLog() {
         UUID initiative = scene.registered().initiative();
         String name = "Mal escrita " + UUID.randomUUID();
         transaction.executeWithoutResult(status -> {

@@ -76,7 +76,7 @@ class OrganisationMergerTest extends AuditedCommandsCheck {
     FirmsOfCluster firms;
 
     @Test
-    void what_pointed_to_the_one_that_goes_leads_to_the_survivor_and_its_record_leads_there() {
+    void referencesAndThePageOfAMergedOrganisationPointToTheSurvivor() {
         CreationScene.Stage stage = scene.registered();
         String mark = UUID.randomUUID().toString();
         String spelt = "Hilos " + mark + " Ltda";
@@ -116,7 +116,7 @@ class OrganisationMergerTest extends AuditedCommandsCheck {
     }
 
     @Test
-    void a_chain_of_merges_leads_to_the_last_survivor_and_the_tax_id_is_free_for_it() {
+    void chainOfMergesPointsToTheLastSurvivorWhichCanTakeTheTaxId() {
         String taxId = taxId();
         String first = made("Uno " + UUID.randomUUID(), taxId, "Bello");
         String second = made("Dos " + UUID.randomUUID(), taxId(), "Bello");
@@ -134,7 +134,7 @@ class OrganisationMergerTest extends AuditedCommandsCheck {
     }
 
     @Test
-    void of_two_merges_at_once_that_cross_one_happens() throws Exception {
+    void onlyOneOfTwoConcurrentOppositeMergesSucceeds() throws Exception {
         for (int turn = 0; turn < 5; turn++) {
             String one = made("Cruce A " + UUID.randomUUID(), taxId(), "Bello");
             String other = made("Cruce B " + UUID.randomUUID(), taxId(), "Bello");
@@ -155,7 +155,7 @@ class OrganisationMergerTest extends AuditedCommandsCheck {
     }
 
     @Test
-    void pairs_that_may_be_one_are_found_by_their_names() {
+    void possibleDuplicatesAreFoundByName() {
         String mark = UUID.randomUUID().toString().substring(0, 8);
         String one = made("Curtiembres " + mark + " Ltda", taxId(), "Bello");
         String other = made("Curtiembres " + mark + " S.A.S.", taxId(), "Bello");
@@ -170,7 +170,7 @@ class OrganisationMergerTest extends AuditedCommandsCheck {
     }
 
     @Test
-    void the_one_with_a_tax_id_is_proposed_to_be_kept_whichever_came_first() {
+    void duplicateWithATaxIdIsProposedAsTheSurvivor() {
         for (int i = 0; i < 5; i++) {
             // long enough not to resemble any other name
             String mark = UUID.randomUUID().toString();
@@ -185,7 +185,7 @@ class OrganisationMergerTest extends AuditedCommandsCheck {
     }
 
     @Test
-    void who_merges_and_what_is_refused() {
+    void unauthorisedAndInvalidMergesAreRejected() {
         String one = made("Rechazo A " + UUID.randomUUID(), taxId(), "Bello");
         String other = made("Rechazo B " + UUID.randomUUID(), taxId(), "Bello");
         String path = "/api/actors/" + one + "/merge";
@@ -203,7 +203,7 @@ class OrganisationMergerTest extends AuditedCommandsCheck {
     }
 
     @Test
-    void every_table_that_points_to_an_organisation_is_moved() {
+    void everyForeignKeyToOrganisationIsCoveredByTheMerge() {
         List<String> pointing = jdbc.sql(
                         """
                         SELECT conrelid::regclass::text FROM pg_constraint
@@ -227,7 +227,7 @@ class OrganisationMergerTest extends AuditedCommandsCheck {
     }
 
     @Test
-    void two_actors_of_an_initiative_become_one_that_committed_to_what_either_did_and_stay_one() {
+    void mergedParticipantsCombineTheirCommitmentsAndStayMerged() {
         CreationScene.Stage stage = scene.registered();
         String mark = UUID.randomUUID().toString();
         String kept = "Par Uno " + mark;
@@ -257,7 +257,7 @@ class OrganisationMergerTest extends AuditedCommandsCheck {
     }
 
     @Test
-    void what_is_written_after_a_merge_points_to_the_survivor_whatever_was_read_before_it() {
+    void rowInsertedForAMergedOrganisationPointsToTheSurvivor() {
         CreationScene.Stage stage = scene.registered();
         String stays = made("Tarde A " + UUID.randomUUID(), taxId(), "Bello");
         String goes = made("Tarde B " + UUID.randomUUID(), taxId(), "Bello");
@@ -291,7 +291,7 @@ class OrganisationMergerTest extends AuditedCommandsCheck {
     }
 
     @Test
-    void a_firm_is_known_by_the_names_that_were_merged_into_it() {
+    void firmIsRecognisedByTheNamesOfOrganisationsMergedIntoIt() {
         CreationScene.Stage stage = scene.registered();
         String mark = UUID.randomUUID().toString();
         String goes = made("Antes " + mark + " S.A.", taxId(), "Bello");
@@ -306,7 +306,7 @@ class OrganisationMergerTest extends AuditedCommandsCheck {
     }
 
     @Test
-    void the_tax_id_of_the_one_that_went_leads_to_the_survivor_and_is_taken() {
+    void taxIdOfAMergedOrganisationIsRejectedWithTheSurvivorsName() {
         String taxId = taxId();
         String goes = made("Número A " + UUID.randomUUID(), taxId, "Bello");
         String name = "Número B " + UUID.randomUUID();

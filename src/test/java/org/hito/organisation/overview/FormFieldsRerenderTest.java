@@ -23,7 +23,7 @@ class FormFieldsRerenderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"/actors/new/fields", "/initiatives/new/fields"})
-    void what_was_typed_stands_in_the_fields_that_come_again(String path) {
+    void rerenderedFieldsKeepTheTypedValues(String path) {
         String again =
                 Answer.of(mvc, 200, post(path).with(as.visitor("director")).param("name", "Ana"));
         assertThat(again).contains("value=\"Ana\"").doesNotContain("<html");

@@ -119,7 +119,7 @@ class HostileInputTest {
     }
 
     @Test
-    void nothing_that_is_no_request_is_taken() {
+    void malformedAndOversizedBodiesAreRejectedAndChangeNothing() {
         for (Door door : doors()) {
             String before = stored();
             for (String body : NO_BODY) {
@@ -132,7 +132,7 @@ class HostileInputTest {
     }
 
     @Test
-    void an_answer_that_cannot_be_is_refused_and_nothing_fails() {
+    void invalidFieldValuesCauseNoServerErrorAndRejectionsChangeNothing() {
         List<String> failed = new ArrayList<>();
         List<Integer> answers = new ArrayList<>();
         List<Door> doors = doors();
@@ -156,7 +156,7 @@ class HostileInputTest {
     }
 
     @Test
-    void a_name_that_turns_the_reading_and_a_tax_id_of_zeros_are_refused_with_a_reason() {
+    void nameWithABidiOverrideAndAllZeroTaxIdAreRejectedWithAReason() {
         for (Door door : doors()) {
             if (fields(door).contains("name")) {
                 String refused = body(door, with(door, "name", "\"Ana \\u202egpj.exe\""));
@@ -173,7 +173,7 @@ class HostileInputTest {
     }
 
     @Test
-    void what_belongs_to_others_or_to_nobody_is_named_in_no_answer() {
+    void foreignOrUnknownIdsInFieldsAreRejectedAndChangeNothing() {
         Stage other = scene.registered();
         for (Door door : doors()) {
             for (String field : fields(door)) {

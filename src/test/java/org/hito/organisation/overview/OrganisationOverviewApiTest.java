@@ -66,7 +66,7 @@ class OrganisationOverviewApiTest {
     }
 
     @Test
-    void what_it_gave_got_and_was_proposed_for_is_told_by_page() {
+    void contributionsDeliveriesAndEnrolmentsAreListedWithPagination() {
         List<String> gave = List.of(contribution("Primero"), contribution("Segundo"));
         List<String> got = List.of(delivery("2020-03-01"), delivery("2024-03-01"));
         String enrolment = JsonPath.read(
@@ -91,7 +91,7 @@ class OrganisationOverviewApiTest {
     }
 
     @Test
-    void its_page_goes_on_where_a_list_is_long() {
+    void organisationPagePaginatesItsContributions() {
         contribution("Salario de dos investigadores");
         contribution("Local en el centro");
         String next =
@@ -104,7 +104,7 @@ class OrganisationOverviewApiTest {
     }
 
     @Test
-    void what_it_committed_to_is_told_with_it() {
+    void organisationShowsItsCommitmentsButNotToOtherTeams() {
         Commitment committed =
                 new Commitment(name, CommitmentKind.TIME, "Una persona", null, null, null, "Gerencia", null);
         scene.as(
@@ -124,7 +124,7 @@ class OrganisationOverviewApiTest {
     }
 
     @Test
-    void its_tax_id_and_a_name_that_reads_the_same_mean_it() {
+    void organisationIsMatchedByTaxIdOrNormalisedName() {
         List<Commitment> committed = List.of(
                 new Commitment(taxId, CommitmentKind.TIME, "Una persona", null, null, null, "Gerencia", null),
                 new Commitment(

@@ -142,7 +142,7 @@ class OrganisationWebTest {
     }
 
     @Test
-    void nearly_the_same_names_are_shown_to_each_other() {
+    void organisationsWithSimilarNamesAreListed() {
         send(201, "director", post("/api/actors"), firm("Confecciones Aurora Ltda", taxId().toString()));
         String second = send(201, "director", post("/api/actors"), firm("Confeciones Aurora", taxId().toString()));
 
@@ -152,7 +152,7 @@ class OrganisationWebTest {
     }
 
     @Test
-    void the_page_asks_before_it_makes_a_second_one_of_a_like_name() {
+    void pageAsksForConfirmationBeforeRegisteringASimilarName() {
         String first = JsonPath.read(
                 send(201, "director", post("/api/actors"), firm("Cordelerías del Aburrá Ltda", taxId().toString())),
                 "$.id");
@@ -187,7 +187,7 @@ class OrganisationWebTest {
     }
 
     @Test
-    void all_that_is_wrong_and_the_question_about_a_like_name_come_in_one_answer() {
+    void validationErrorsAndTheSimilarNameWarningAreShownTogether() {
         TaxId taken = taxId();
         send(201, "director", post("/api/actors"), firm("Rehabilitación del Sur", taken.toString()));
         TaxId taxId = taxId();
@@ -215,7 +215,7 @@ class OrganisationWebTest {
     }
 
     @Test
-    void who_keeps_it_and_who_reads_it() {
+    void organisationApiEnforcesRolesAndRejectsInvalidRequests() {
         String made = send(201, "director", post("/api/actors"), firm("Para Leer", taxId().toString()));
         String path = "/api/actors/" + JsonPath.read(made, "$.id");
 
@@ -236,7 +236,7 @@ class OrganisationWebTest {
     }
 
     @Test
-    void the_pages_register_and_correct_and_keep_what_was_typed() {
+    void registrationPageKeepsRejectedInputAndTheEditPageIsPrefilled() {
         TaxId taxId = taxId();
         String refused = page(
                 422,
@@ -264,7 +264,7 @@ class OrganisationWebTest {
     }
 
     @Test
-    void what_forms_of_initiatives_name_is_registered_once_and_learns() {
+    void organisationNamedInFormsIsRegisteredOnceAndGainsMissingData() {
         String name = "Cámara " + UUID.randomUUID();
         UUID first = transaction.execute(
                 status -> organisations.named(OrganisationFacts.named(name, null), UUID.randomUUID()));
@@ -278,7 +278,7 @@ class OrganisationWebTest {
     }
 
     @Test
-    void a_name_that_differs_in_its_legal_form_alone_means_the_only_one_that_has_it() {
+    void nameThatDiffersOnlyInLegalFormMatchesTheRegisteredOrganisation() {
         String name = "Telares del Aburrá " + UUID.randomUUID();
         UUID registered = named(name + " S.A.S.");
 

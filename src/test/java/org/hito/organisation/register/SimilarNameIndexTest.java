@@ -25,14 +25,14 @@ class SimilarNameIndexTest {
         "telares del norte, ",
         "academia de ciencias, "
     })
-    void a_misspelt_name_is_near_and_another_one_is_not(String asked, String near) {
+    void misspeltNameMatchesAndADifferentNameDoesNot(String asked, String near) {
         assertThat(names.mostSimilar(asked, LEAST).orElse(null)).isEqualTo(near);
     }
 
     /** Comparing every pair would take 2,500 million comparisons. */
     @Test
     @Timeout(60)
-    void fifty_thousand_names_that_begin_alike_are_held_against_as_many() {
+    void fiftyThousandNamesWithACommonPrefixGiveNoFalseMatches() {
         List<String> registered = IntStream.range(0, 50_000)
                 .mapToObj("comercializadora agropecuaria del oriente %05d"::formatted)
                 .toList();

@@ -60,7 +60,7 @@ class FilesAsSavedTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE", "windows-1252", "IBM850", "x-MacRoman"})
-    void letters_are_those_that_were_typed_whatever_saved_them(String charset) {
+    void accentedLettersAreReadInEverySupportedCharset(String charset) {
         String text = "Nombre;Municipio\r\nPanela Ñandú del Río S.A.S.;Popayán\r\nPEÑA & MUÑOZ HORNOS LTDA.;IBAGUÉ\r\n";
 
         Sheet sheet = read("a.csv", text.getBytes(Charset.forName(charset)));
@@ -74,14 +74,14 @@ class FilesAsSavedTest {
     }
 
     @Test
-    void the_apostrophe_of_a_word_processor_is_one() {
+    void typographicApostropheInWindows1252IsPreserved() {
         byte[] saved = "Nombre\r\nL’Atelier d’Argile S.A.S.\r\n".getBytes(Charset.forName("windows-1252"));
 
         assertThat(read("a.csv", saved).lines().get(0).cell(0)).isEqualTo("L’Atelier d’Argile S.A.S.");
     }
 
     @Test
-    void names_that_would_come_out_wrong_are_refused() {
+    void fileInAnUnsupportedCharsetIsRejected() {
         byte[] cyrillic = "Nombre\r\nГончарная мастерская\r\n".getBytes(Charset.forName("windows-1251"));
 
         assertThatThrownBy(() -> read("a.csv", cyrillic))
@@ -90,7 +90,7 @@ class FilesAsSavedTest {
     }
 
     @Test
-    void headings_are_found_below_titles_and_sums_are_no_firms() throws IOException {
+    void headerIsFoundBelowTitlesAndTotalRowsAreSkipped() throws IOException {
         byte[] saved = workbook(book -> {
             Worksheet list = book.newWorksheet("Listado");
             line(list, 0, "CÁMARA DE COMERCIO DE LA SABANA");
@@ -175,7 +175,7 @@ class FilesAsSavedTest {
                 "Err:502",
                 "####"
             })
-    void a_cell_that_holds_an_error_is_reported_and_no_town(String error) {
+    void spreadsheetErrorValueIsReportedNotReadAsAMunicipality(String error) {
         ImportLine line = check("Nombre;Municipio\nAlfarería Ñapanga;" + error + "\n", ActorKind.FIRM);
 
         assertThat(line.errors()).singleElement().satisfies(it -> {
@@ -192,7 +192,7 @@ class FilesAsSavedTest {
         "Gran empresa, LARGE",
         "PEQUEÑA, SMALL"
     })
-    void sizes_are_called_as_the_register_of_companies_calls_them(String written, String size) {
+    void sizeLabelsOfTheCompanyRegisterAreRecognised(String written, String size) {
         assertThat(check("Nombre;Tamaño\nAlfarería Ñapanga;" + written + "\n", ActorKind.FIRM)
                         .facts()
                         .size())
@@ -200,7 +200,7 @@ class FilesAsSavedTest {
     }
 
     @Test
-    void a_list_that_tells_no_kind_asks_for_one() {
+    void listWithoutAKindColumnAsksForTheKind() {
         String text = "Razón social;NIT\nAlfarería;901850004\n";
 
         assertThat(map(text, null).openQuestions()).extracting(Question::key).containsExactly("kind");
@@ -208,7 +208,7 @@ class FilesAsSavedTest {
     }
 
     @Test
-    void a_kind_of_actor_is_not_taken_for_a_heading() {
+    void organisationKindValueIsNotMistakenForAHeader() {
         Sheet sheet = map("Afiliado;Categoría\nAlfarería;Empresa\nTelares;Empresa\n", null)
                 .sheet()
                 .sheet();

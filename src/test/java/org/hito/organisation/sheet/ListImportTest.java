@@ -169,7 +169,7 @@ class ListImportTest {
     }
 
     @Test
-    void replacedValuesAreNamedAndReturn() {
+    void replacedValuesAreShownAndRestoredOnAnnulment() {
         String row = "Nombre;NIT;Municipio;CIIU\nAlfa #;" + ListScene.taxId();
         JsonNode original = confirm(200, list.upload(FIRMS, list.csv(row + ";Bello;1311\n")), Map.of());
         String firm = list.id("Alfa #");
@@ -197,7 +197,7 @@ class ListImportTest {
     }
 
     @Test
-    void whatWasChangedOrUsedSinceStaysAndIsListed() {
+    void annulmentKeepsAndListsRecordsChangedOrUsedSinceTheImport() {
         JsonNode read = list.upload(FIRMS, list.csv("Nombre;Municipio\nAlfa #;Bello\nBeta #;Bello\nGama #;Bello\n"));
         enrol(read);
         JsonNode done = confirm(200, read, Map.of());

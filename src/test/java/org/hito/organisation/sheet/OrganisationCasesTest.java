@@ -91,7 +91,7 @@ class OrganisationCasesTest {
     }
 
     @Test
-    void aMergedCellHoldsForAllItsRows() throws IOException {
+    void mergedCellAppliesToAllItsRows() throws IOException {
         List<RegisterActorForm> firms = ready(sample(201, "merged-cells-actors.xlsx"));
 
         assertThat(firms).extracting(RegisterActorForm::name).isEqualTo(FIRMS);

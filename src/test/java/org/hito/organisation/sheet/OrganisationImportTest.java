@@ -62,7 +62,7 @@ class OrganisationImportTest {
     AuditLogVerifier verifier;
 
     @Test
-    void five_thousand_lines_of_which_thirty_seven_are_wrong_come_in_as_a_whole_or_not_at_all() {
+    void largeFileReportsItsInvalidRowsAndImportsTheValidOnesOnce() {
         String registered = "Ya Registrada " + UUID.randomUUID();
         String taken = taxId();
         register("director", registered, taken);
@@ -104,7 +104,7 @@ class OrganisationImportTest {
     }
 
     @Test
-    void what_somebody_registers_meanwhile_stops_the_whole_file_and_is_named() {
+    void organisationRegisteredAfterThePreviewBlocksTheImportAndIsReported() {
         String name = "Mientras Tanto " + UUID.randomUUID();
         String taxId = taxId();
         String other = "Otra " + UUID.randomUUID();
@@ -129,7 +129,7 @@ class OrganisationImportTest {
     }
 
     @Test
-    void lines_with_nearly_the_same_name_are_shown_and_may_stay_outside() {
+    void rowsWithSimilarNamesAreListedAndCanBeSkipped() {
         String mark = UUID.randomUUID().toString().substring(0, 8);
         register("director", "Confecciones Aurora " + mark + " Ltda", taxId());
         String read = bring(
@@ -167,7 +167,7 @@ class OrganisationImportTest {
     }
 
     @Test
-    void headings_that_say_nothing_are_asked_once_and_known_in_the_next_file() throws Exception {
+    void unknownHeadersAreMappedOnceAndRememberedForTheNextFile() throws Exception {
         String mark = UUID.randomUUID().toString().substring(0, 8);
         String headings = "Programa de " + mark + ";;\nBENEFICIARIO " + mark + ";DOCUMENTO;SEDE\n";
         byte[] first = (headings + "Alfarería " + mark + ";" + taxId() + ";Chía\n").getBytes(StandardCharsets.UTF_8);
@@ -204,7 +204,7 @@ class OrganisationImportTest {
     }
 
     @Test
-    void what_a_file_says_otherwise_of_a_registered_firm_is_shown_and_taken_field_by_field() {
+    void differencesFromARegisteredFirmAreShownAndAppliedPerField() {
         String mark = UUID.randomUUID().toString().substring(0, 8);
         String taxId = taxId();
         String firm = JsonPath.read(
@@ -246,7 +246,7 @@ class OrganisationImportTest {
     }
 
     @Test
-    void wrong_lines_are_mended_in_a_file_of_their_own_that_is_brought_again() throws IOException {
+    void invalidRowsAreExportedToACorrectionFileThatCanBeUploadedAgain() throws IOException {
         String mark = UUID.randomUUID().toString().substring(0, 8);
         byte[] file = ("Listado;;\nRazón social;Tipo;Constituida\nAlfarería " + mark + ";Empresa;Sí\nTelares " + mark
                         + ";Gremio;quizá\n")
@@ -293,7 +293,7 @@ class OrganisationImportTest {
     }
 
     @Test
-    void a_file_that_is_under_way_is_shown_and_not_read_again() {
+    void runningImportShowsItsProgressAndBlocksASecondUpload() {
         byte[] list = "Nombre;Tipo\nUna;Empresa\n".getBytes(StandardCharsets.UTF_8);
         try (ImportProgress.Task running = community.as(as.view("director").id(), () -> progress.begin("larga.csv"))) {
             running.expect(4);
@@ -307,7 +307,7 @@ class OrganisationImportTest {
     }
 
     @Test
-    void a_check_digit_that_was_worked_out_is_said() {
+    void calculatedCheckDigitIsMarkedInThePreview() {
         String read = bring(
                 "director",
                 "a.csv",
@@ -322,7 +322,7 @@ class OrganisationImportTest {
     }
 
     @Test
-    void a_file_belongs_to_whoever_brought_it() {
+    void importIsAccessibleOnlyToItsUploader() {
         byte[] file = ("Nombre;Tipo\nUna " + UUID.randomUUID() + ";FIRM\n").getBytes(StandardCharsets.UTF_8);
         String id = JsonPath.read(bring("director", "a.csv", file), "$.id");
 
@@ -339,7 +339,7 @@ class OrganisationImportTest {
     }
 
     @Test
-    void a_file_that_cannot_be_read_says_why() {
+    void unreadableFileIsRejectedWithAReason() {
         assertThat(bring(400, "director", "a.csv", "NIT;Tipo\n1;FIRM".getBytes(StandardCharsets.UTF_8)))
                 .contains("Nombre");
         assertThat(bring(
@@ -354,7 +354,7 @@ class OrganisationImportTest {
     }
 
     @Test
-    void what_is_exported_is_understood_again_and_holds_no_formula() {
+    void exportCanBeReimportedAndEscapesFormulas() {
         String mark = UUID.randomUUID().toString().substring(0, 8);
         register("director", "=SUMA(1;1) " + mark, taxId());
 
@@ -376,7 +376,7 @@ class OrganisationImportTest {
     }
 
     @Test
-    void an_export_that_is_brought_back_changes_nothing_and_is_wrong_in_nothing() {
+    void reimportedExportHasNoChangesAndNoErrors() {
         String mark = UUID.randomUUID().toString().substring(0, 8);
         for (String each : List.of(
                 "{'name':'Telares %s S.A.S.','taxId':'%s','kind':'FIRM','size':'LARGE','chainLinks':['MACHINERY','DISTRIBUTION'],"

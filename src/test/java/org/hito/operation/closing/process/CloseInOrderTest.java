@@ -60,7 +60,7 @@ class CloseInOrderTest {
     JdbcClient jdbc;
 
     @Test
-    void what_was_open_says_afterwards_who_carries_it_on() {
+    void closingRecordsWhoTakesOverOpenCommitmentsAndFunds() {
         Stage stage = scene.registered();
         TaskFacts task = closing(stage);
         String giver = "Fundición " + UUID.randomUUID();

@@ -36,7 +36,7 @@ class ComingEndModelTest {
     }
 
     @Test
-    void stopsAskingOnceItWasPreparedOnItsPage() {
+    void processEndsWhenThePreparationIsRecordedOnThePage() {
         ProcessInstance near = near();
 
         runtimeService()

@@ -65,7 +65,7 @@ class FoundingModelTest {
     }
 
     @Test
-    void appointsAgainBeforeATermEndsAndWhenSomebodyElseDirects() {
+    void reopensTheAppointmentBeforeATermEndsAndWhenTheDirectorChanges() {
         ProcessInstance founding = begun("DIRECTION");
         does(founding, "AppointDirector");
         assertThat(job("CatchEvent_TermEnding", founding)).hasDueDate(Date.from(Instant.parse("2030-09-01T05:00:00Z")));

@@ -13,7 +13,7 @@ class PlanOrderTest {
 
     @ParameterizedTest
     @CsvSource({"2027-12-31, false", "2028-01-01, true", "2027-01-01, false"})
-    void refuses_an_action_that_begins_before_what_it_waits_for_has_ended(String start, boolean right) {
+    void rejectsAnActionThatStartsBeforeItsPredecessorEnds(String start, boolean right) {
         var rows = new JsonMapper()
                 .readTree(
                         """

@@ -54,7 +54,7 @@ class FirmEnrolmentModelTest {
     }
 
     @Test
-    void endsWhereverItStandsWhenItIsTakenBack() {
+    void endsWhenTheRequestIsWithdrawn() {
         ProcessInstance enrolment = given(true, true);
 
         runtimeService()
