@@ -19,7 +19,7 @@ class ColourTest {
 
     @ParameterizedTest
     @MethodSource("colours")
-    void canBeReadOnEveryGround(Colour chosen) {
+    void derivedColoursMeetAaContrastOnLightAndDarkBackgrounds(Colour chosen) {
         Colour light = chosen.onLight();
         assertThat(light.contrast(Colour.WHITE)).isGreaterThan(AA);
         assertThat(light.contrast(light.softOnLight())).isGreaterThan(AA);

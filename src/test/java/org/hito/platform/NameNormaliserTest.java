@@ -18,12 +18,12 @@ class NameNormaliserTest {
                 "Generadora del Cauca Alto & Cía. Ltda.",
                 "Generadora  del Cáuca Alto, S.A.S. BIC en liquidación"
             })
-    void isTheSameWithAndWithoutItsLegalForm(String name) {
+    void removesTheLegalFormFromACompanyName(String name) {
         assertThat(NameNormaliser.withoutLegalForm(name)).isEqualTo("generadora del cauca alto");
     }
 
     @Test
-    void keepsWhatIsNoLegalForm() {
+    void keepsOrdinaryWordsAndANameThatIsOnlyALegalForm() {
         assertThat(NameNormaliser.withoutLegalForm("Corporación Cauca")).isEqualTo("corporacion cauca");
         assertThat(NameNormaliser.withoutLegalForm("S.A.S.")).isEqualTo("s a s");
     }

@@ -78,14 +78,14 @@ class PdfPrinterTest {
     }
 
     @Test
-    void everyLetterOfTheTextIsRead() throws IOException {
+    void accentedLettersAndSymbolsCanBeExtractedFromThePdf() throws IOException {
         String words = "ÁÉÍÓÚÜÑ áéíóúüñ ¿? ¡! «» “” – — … ’ º ª € × ½ · ł ş ő Ω Ж";
 
         assertThat(text(words)).contains(words);
     }
 
     @Test
-    void namesOfForeignPartnersAreRead() throws IOException {
+    void cjkTextCanBeExtractedFromThePdf() throws IOException {
         String words = "株式会社 日本 · 中国贸易 · 한국 무역";
 
         assertThat(text(words)).contains(words);
@@ -119,13 +119,13 @@ class PdfPrinterTest {
     }
 
     @Test
-    void whatNoDocumentMayHoldIsMarked() throws IOException {
+    void unprintableCharactersBecomeTheReplacementCharacter() throws IOException {
         assertThat(text("a\u0001b")).contains("a\uFFFDb");
         assertThat(text("de acuerdo \uD808\uDC00")).contains("de acuerdo \uFFFD");
     }
 
     @Test
-    void whatPeopleTypeOnTheirPhonesIsReadAsTheyTypedIt() throws IOException {
+    void emojiCanBeExtractedFromThePdf() throws IOException {
         String words = "de acuerdo 👍 ✅ ❤ 🎉 listo";
 
         assertThat(text(words)).contains(words);
@@ -133,7 +133,7 @@ class PdfPrinterTest {
     }
 
     @Test
-    void isTaggedAndTellsItsTitleAndLanguage() throws IOException {
+    void pdfIsTaggedAndDeclaresItsTitleAndLanguage() throws IOException {
         try (PDDocument pdf = Loader.loadPDF(print("a"))) {
             var catalog = pdf.getDocumentCatalog();
 
@@ -150,7 +150,7 @@ class PdfPrinterTest {
     }
 
     @Test
-    void isWhatPdfUaAsksFor() throws IOException {
+    void pdfConformsToPdfUa() throws IOException {
         PdfUa.mustHold(print("Señoras y señores 👍 \u6F22 Ж"));
         PdfSheet untold = new PdfSheet(
                 SHEET.replace("<title>Acta núm. 3</title>", ""), Map.of("words", "a"), Locale.ROOT, ID, AT);
@@ -160,7 +160,7 @@ class PdfPrinterTest {
     }
 
     @Test
-    void itsLettersTravelWithIt() throws IOException {
+    void allFontsAreEmbedded() throws IOException {
         try (PDDocument pdf = Loader.loadPDF(print("Ж"))) {
             for (PDPage page : pdf.getPages()) {
                 for (var name : page.getResources().getFontNames()) {

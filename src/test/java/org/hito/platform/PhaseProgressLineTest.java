@@ -14,7 +14,7 @@ class PhaseProgressLineTest {
     private static final LocalDate STARTED = LocalDate.of(2026, 1, 1);
 
     @Test
-    void approvedPhasesLieBehindTheCurrentOneIsUnderWayTheRestAhead() {
+    void marksPhasesAsDoneCurrentOrUpcoming() {
         PhaseProgressLine line = line("STRATEGY", LocalDate.of(2026, 5, 1));
 
         assertThat(line.legs())
@@ -24,20 +24,20 @@ class PhaseProgressLineTest {
     }
 
     @Test
-    void todayStandsBetweenTheLastDecisionAndThePlannedDate() {
+    void todayMarkerIsPlacedBetweenTheLastDecisionAndThePlannedDate() {
         assertThat(line("STRATEGY", LocalDate.of(2026, 5, 16)).legs().get(1).walked())
                 .isEqualTo(50);
     }
 
     @Test
-    void todayStandsBehindAMilestoneThatIsApproved() {
+    void nextPhaseIsCurrentOnceAMilestoneIsApproved() {
         assertThat(line("MOBILISATION", LocalDate.of(2026, 4, 20)).legs())
                 .extracting(Leg::state)
                 .containsExactly(State.DONE, State.CURRENT, State.NEXT, State.NEXT);
     }
 
     @Test
-    void todayNeverHidesBehindAMilestone() {
+    void todayMarkerIsClampedSoThatNoMilestoneCoversIt() {
         assertThat(line("STRATEGY", LocalDate.of(2026, 4, 1)).legs().get(1).walked())
                 .isEqualTo(5);
         assertThat(line("STRATEGY", LocalDate.of(2028, 1, 1)).legs().get(1).walked())
@@ -51,7 +51,7 @@ class PhaseProgressLineTest {
     }
 
     @Test
-    void whereNoPhaseRunsNothingIsLate() {
+    void isNotLateWhenNoPhaseIsRunning() {
         assertThat(line(null, LocalDate.of(2030, 1, 1)).late()).isFalse();
     }
 

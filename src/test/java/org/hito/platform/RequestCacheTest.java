@@ -26,7 +26,7 @@ class RequestCacheTest {
     }
 
     @Test
-    void aPageReadsAlikeThingsOnceAndAnActEachTime() {
+    void cachesReadsInGetRequestsButNotInPostRequests() {
         asked("GET");
         assertThat(List.of(names("a"), names("a"), names("b"))).containsExactly(1, 1, 2);
 
@@ -35,7 +35,7 @@ class RequestCacheTest {
     }
 
     @Test
-    void nobodyChangesWhatOthersReadToo() {
+    void cachedListsAndMapsAreUnmodifiable() {
         asked("GET");
         List<String> list = RequestCache.read(new Names("list"), () -> new ArrayList<>(List.of("one")));
         Map<String, String> map = RequestCache.read(new Names("map"), () -> new HashMap<>(Map.of("one", "1")));

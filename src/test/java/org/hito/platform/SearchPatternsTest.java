@@ -35,7 +35,7 @@ class SearchPatternsTest {
                 "Ørsted|ørsted|true",
                 "Energía Eléctrica|turismo|false"
             })
-    void a_text_as_it_was_written_is_found_without_case_and_accents(String text, String typed, boolean has) {
+    void searchIgnoresCaseAndAccents(String text, String typed, boolean has) {
         assertThat(jdbc.queryForObject(
                         "SELECT " + SearchPatterns.plainSql("?") + " LIKE ALL (?)",
                         Boolean.class,
@@ -47,7 +47,7 @@ class SearchPatternsTest {
     @ParameterizedTest
     @CsvSource({"energía, 0", "'', 1"})
     @Transactional
-    void no_plan_is_kept_for_typed_words(String typed, int kept) {
+    void queriesWithSearchTermsAreNotKeptAsPreparedStatements(String typed, int kept) {
         String sql = "SELECT 'energia, " + UUID.randomUUID() + "' LIKE ALL (";
         for (int i = 0; i < 12; i++) {
             assertThat(JdbcClient.create(jdbc)
@@ -68,7 +68,7 @@ class SearchPatternsTest {
     /** An expression index is used only if the query spells the expression identically, and a mismatch causes no error. */
     @ParameterizedTest
     @CsvSource({"project, name, project_words", "council_condition, text, council_condition_words"})
-    void indexes_spell_it_the_same(String table, String column, String index) {
+    void searchExpressionUsesTheTextIndexes(String table, String column, String index) {
         List<String> plan = new TransactionTemplate(transactions).execute(status -> {
             jdbc.execute("SET LOCAL enable_seqscan = off");
             return jdbc.queryForList(

@@ -18,7 +18,7 @@ class TaxIdColumnTest {
         "9015550032 9015550041 11109998880 59991061, ABSENT",
         "5999106-8 901555003-2 901555004-1 none, ABSENT"
     })
-    void decidesForTheWholeColumn(String cells, TaxIdColumn.CheckDigit expected) {
+    void detectsWhetherAColumnIncludesCheckDigits(String cells, TaxIdColumn.CheckDigit expected) {
         assertThat(TaxIdColumn.of(List.of(cells.split(" "))).checkDigit()).isEqualTo(expected);
     }
 
@@ -32,7 +32,7 @@ class TaxIdColumnTest {
         "11109998880, false, 1.110.999.888-0",
         "0009015550032, false, 901.555.003-2"
     })
-    void readsACellByTheVerdict(String cell, boolean included, String expected) {
+    void parsesACellWithOrWithoutAnIncludedCheckDigit(String cell, boolean included, String expected) {
         assertThat(TaxIdColumn.read(cell, included).map(TaxId.Typed::written)).contains(expected);
     }
 }

@@ -28,7 +28,7 @@ class TaxIdTest {
     }
 
     @Test
-    void two_digits_changed_for_each_other_are_found() {
+    void transposedDigitsFailTheCheckDigit() {
         assertThat(TaxId.read("890.940.996-1").orElseThrow().hasValidCheckDigit())
                 .isFalse();
     }
@@ -37,7 +37,7 @@ class TaxIdTest {
     @ValueSource(
             strings = {"000.000.000-0", "000000-0", "", "12345-1", "12345678901-1", "890904996-12", "890904996-x", "-1"
             })
-    void what_has_another_form_is_none(String typed) {
+    void malformedInputIsNotParsed(String typed) {
         assertThat(TaxId.read(typed)).isEmpty();
     }
 
@@ -52,12 +52,12 @@ class TaxIdTest {
                 "8909049961",
                 "890904996.0"
             })
-    void people_write_the_same_number_in_many_ways(String typed) {
+    void parsesCommonNotationsOfTheSameTaxId(String typed) {
         assertThat(TaxId.read(typed)).hasValue(new TaxId.Typed(new TaxId("890904996"), 1));
     }
 
     @Test
-    void a_number_of_another_length_is_none() {
+    void constructorRejectsATooShortNumber() {
         assertThatIllegalArgumentException().isThrownBy(() -> new TaxId("12345"));
     }
 }

@@ -71,12 +71,12 @@ class WorkingDaysTest {
     }
 
     @Test
-    void holy_week_is_left_out() {
+    void deadlinesSkipTheHolyWeekHolidays() {
         assertThat(days.endOfWorkingDay(5, at("2026-03-30T09:00:00-05:00"))).isEqualTo(at("2026-04-08T23:59:59-05:00"));
     }
 
     @Test
-    void the_day_is_that_of_the_community_and_not_that_of_the_server() {
+    void deadlinesUseTheTimeZoneOfTheCommunity() {
         assertThat(days.endOfWorkingDay(1, at("2026-02-03T02:00:00Z"))).isEqualTo(at("2026-02-03T23:59:59-05:00"));
     }
 
@@ -89,7 +89,7 @@ class WorkingDaysTest {
     }
 
     @Test
-    void many_years_have_as_many_as_their_days_one_by_one() {
+    void countOverSeveralYearsMatchesADayByDayCount() {
         LocalDate after = LocalDate.of(2024, 2, 28);
         LocalDate last = LocalDate.of(2031, 11, 3);
         long one = after.plusDays(1)
@@ -102,7 +102,7 @@ class WorkingDaysTest {
     }
 
     @Test
-    void what_the_community_decides_holds_at_once() {
+    void changedHolidaySettingsApplyImmediately() {
         CommunityProfile community = new CommunityProfile("Prueba", BOGOTA);
         WorkingDays theirs = new WorkingDays(new CommunityCalendar(community, Clock.systemUTC()));
         LocalDate thursday = LocalDate.of(2026, 12, 24);

@@ -180,7 +180,7 @@ class RegisterTest {
     }
 
     @Test
-    void onlyThoseWhoMayReadAnAnnulmentAreSentToIt() throws Exception {
+    void annulledRecordRedirectsOnlyUsersWhoMayReadTheAnnulment() throws Exception {
         String need = need("Duplicada");
         scene.annul(200, "need", need);
         UUID chair = scene.bean(CreationScene.class).chair(scene.stage);

@@ -105,7 +105,7 @@ class RequestsTest extends ReleaseTestBase {
     }
 
     @Test
-    void theCouncilReadsWhatWasPutToItAndNothingBefore() {
+    void councilCanReadARequestOnlyAfterItIsPutToTheVote() {
         String file = creation.upload(stage);
         String path = "/requests/"
                 + send(

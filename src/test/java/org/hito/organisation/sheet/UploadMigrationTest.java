@@ -26,7 +26,7 @@ class UploadMigrationTest {
     JdbcTemplate jdbc;
 
     @Test
-    void keepsTheFileItsColumnsAndItsKind() throws IOException {
+    void migrationKeepsTheFileColumnsAndKindOfAnUpload() throws IOException {
         jdbc.execute("SET LOCAL search_path = pg_temp; CREATE TABLE person (id uuid PRIMARY KEY)");
         migrate(
                 "V73__actor_imports",

@@ -35,7 +35,7 @@ class DatabaseCheckTest {
     }
 
     @Test
-    void saysThatNothingAnswers() throws IOException {
+    void reportsAnUnreachableServer() throws IOException {
         int free;
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             free = socket.getLocalPort();

@@ -13,7 +13,7 @@ class DatabaseProbeTest {
 
     @Test
     @Timeout(15)
-    void aSilentServerIsAFailure() throws IOException {
+    void reportsAFailureWhenTheServerNeverResponds() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
             HikariConfig settings = new HikariConfig();
             settings.setJdbcUrl("jdbc:postgresql://127.0.0.1:" + silent.getLocalPort() + "/hito");

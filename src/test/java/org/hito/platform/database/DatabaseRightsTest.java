@@ -44,7 +44,7 @@ class DatabaseRightsTest {
                 "UPDATE flyway_schema_history SET success = false",
                 "COPY later TO PROGRAM 'cat'"
             })
-    void isRefusedToTheApplication(String statement) throws SQLException {
+    void applicationRoleCannotRunPrivilegedStatements(String statement) throws SQLException {
         try (Connection application = database.asApplication()) {
             // in PostgreSQL, a GRANT of privileges that the role lacks is only a warning
             if (statement.startsWith("GRANT")) {
@@ -61,7 +61,7 @@ class DatabaseRightsTest {
     }
 
     @Test
-    void rowsOfTablesOldAndNewAreItsWork() throws SQLException {
+    void applicationRoleCanWriteRowsInExistingAndNewTables() throws SQLException {
         try (Connection application = database.asApplication();
                 var statement = application.createStatement()) {
             assertThat(statement.executeUpdate("INSERT INTO later (word) VALUES ('a'), ('b')"))

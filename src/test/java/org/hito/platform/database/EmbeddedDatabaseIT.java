@@ -69,7 +69,7 @@ class EmbeddedDatabaseIT {
     }
 
     @Test
-    void refusesASecondCopyOnItsFolder() {
+    void rejectsASecondInstanceOnTheSameFolder() {
         try (EmbeddedDatabase first = EmbeddedDatabase.open(folder)) {
             assertThatThrownBy(() -> EmbeddedDatabase.open(folder))
                     .isInstanceOf(StartupRefused.class)
@@ -80,7 +80,7 @@ class EmbeddedDatabaseIT {
     }
 
     @Test
-    void keepsItsPasswordsToItself() throws Exception {
+    void protectsThePasswordFileAndRejectsAWrongPassword() throws Exception {
         Path passwords = folder.resolve("postgres/passwords.properties");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(passwords)))
                 .isEqualTo("rw-------");
@@ -93,7 +93,7 @@ class EmbeddedDatabaseIT {
     }
 
     @Test
-    void needsThePasswordsBackIfTheyAreLost() throws Exception {
+    void doesNotStartUntilAMissingPasswordFileIsRestored() throws Exception {
         Path passwords = folder.resolve("postgres/passwords.properties");
         Path away = folder.resolve("away");
         Files.move(passwords, away);
@@ -105,7 +105,7 @@ class EmbeddedDatabaseIT {
     }
 
     @Test
-    void startsOverAStalePidFileWhoseNumberBelongsToAnotherProcess() throws Exception {
+    void startsDespiteAStalePidFileThatNamesAnotherProcess() throws Exception {
         Path pidFile = folder.resolve("postgres/data/postmaster.pid");
         long ours = ProcessHandle.current().pid();
         Files.writeString(
@@ -118,7 +118,7 @@ class EmbeddedDatabaseIT {
     }
 
     @Test
-    void startsOverAPidFileThatWasCutShort() throws Exception {
+    void startsDespiteATruncatedPidFile() throws Exception {
         Files.writeString(folder.resolve("postgres/data/postmaster.pid"), "12");
         EmbeddedDatabase.open(folder).close();
         Files.writeString(folder.resolve("postgres/data/postmaster.pid"), "");

@@ -28,7 +28,7 @@ class KilledStartIT {
             "postgres/data/postmaster.pid");
 
     @Test
-    void anInterruptedFirstStartIsCarriedOn(@TempDir Path folder) throws Exception {
+    void startSucceedsAfterTheFirstStartWasKilled(@TempDir Path folder) throws Exception {
         for (String trace : TRACES) {
             try (ChildJvm child = ChildJvm.start(KillableDatabaseProcess.class, folder.toString(), "never mind")) {
                 await().pollDelay(Duration.ZERO)
@@ -46,7 +46,7 @@ class KilledStartIT {
     }
 
     @Test
-    void aRowCommittedBeforeTheKillIsThereAndTheOldServerIsReplaced(@TempDir Path folder) throws Exception {
+    void committedRowSurvivesAKillAndTheOrphanedServerIsReplaced(@TempDir Path folder) throws Exception {
         try (ChildJvm child = ChildJvm.start(KillableDatabaseProcess.class, folder.toString(), "first")) {
             child.awaitLine("committed");
             child.kill();

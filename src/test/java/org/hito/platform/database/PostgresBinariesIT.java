@@ -18,7 +18,7 @@ class PostgresBinariesIT {
     Path folder;
 
     @Test
-    void theSystemsProgramAndOursUnpackTheSame() throws IOException {
+    void systemTarAndTheJavaUnpackerProduceTheSameFiles() throws IOException {
         byte[] archive = PostgresBinaries.archive();
         Path ours = Files.createDirectories(folder.resolve("ours"));
         Path systems = Files.createDirectories(folder.resolve("systems"));
@@ -30,7 +30,7 @@ class PostgresBinariesIT {
     }
 
     @Test
-    void whatIsNoArchiveIsLeftToOurs() {
+    void unpackingWithTarReturnsFalseForAnInvalidArchive() {
         assertThat(PostgresBinaries.unpackedByTar(new byte[] {1, 2, 3}, folder)).isFalse();
     }
 

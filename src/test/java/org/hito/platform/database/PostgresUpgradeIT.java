@@ -69,7 +69,7 @@ class PostgresUpgradeIT {
     }
 
     @Test
-    void needsItsOwnProgramsToBeUpgradedAndIsKept() throws Exception {
+    void upgradeNeedsTheOldBinariesAndKeepsTheOldDataFolder() throws Exception {
         isLeftUnchangedWithoutItsPrograms();
 
         try (EmbeddedDatabase database = EmbeddedDatabase.open(folder);

@@ -16,7 +16,7 @@ class PublishedViewsTest {
     private final TestPostgres.Database database = TestPostgres.fresh();
 
     @Test
-    void theApplicationCanOnlyReadThem() throws SQLException {
+    void applicationRoleHasReadOnlyAccessToViews() throws SQLException {
         try (Connection application = database.asApplication()) {
             List<Boolean> readOnly = jdbc(application)
                     .queryForList(

@@ -31,7 +31,7 @@ class SchemaUpgradeTest {
     private final TestPostgres.Database database = TestPostgres.fresh();
 
     @Test
-    void dataOfBeforeAreBackedUpFirst() throws Exception {
+    void backsUpTheDatabaseOnlyWhenMigrationsArePending() throws Exception {
         asOwner("DROP TABLE program_version", "DELETE FROM flyway_schema_history WHERE version = '580'");
 
         upgrade();
@@ -50,7 +50,7 @@ class SchemaUpgradeTest {
     }
 
     @Test
-    void dataOfLaterNameTheVersionThatTheyNeed() throws SQLException {
+    void newerSchemaStopsStartupAndNamesTheRequiredVersion() throws SQLException {
         asOwner(
                 "INSERT INTO flyway_schema_history (installed_rank, version, description, type, script, installed_by, execution_time, success)"
                         + " VALUES (9999, '9999', 'later', 'SQL', 'V9999__later.sql', 'x', 1, true)",

@@ -43,18 +43,18 @@ class SpanishCollationTest {
     }
 
     @Test
-    void theDatabaseItselfKnowsNoSpanish() throws SQLException {
+    void defaultCollationDoesNotLowercaseAccentedLetters() throws SQLException {
         assertThat(words("SELECT lower('ENERGÍA')")).containsExactly("energÍa");
     }
 
     @Test
-    void accentsAndCapitalsStandWhereAReaderLooksForThem() throws SQLException {
+    void namesSortInSpanishAlphabeticalOrder() throws SQLException {
         assertThat(words("SELECT display_name FROM person ORDER BY lower(display_name)"))
                 .containsExactly("Álvaro", "norma", "Ñusta", "Óscar", "Zulia");
     }
 
     @Test
-    void capitalsWithAnAccentAreFound() throws SQLException {
+    void searchMatchesAccentedCapitalLetters() throws SQLException {
         assertThat(words("SELECT display_name FROM person WHERE display_name ILIKE '%ÁLVARO%'"))
                 .containsExactly("Álvaro");
         assertThat(words("SELECT name FROM initiative WHERE search_text LIKE '%energia%'"))

@@ -90,7 +90,7 @@ class HistoryTablesTest {
             "upkeep_alarms_put_away");
 
     @Test
-    void everythingElseHasATwinWithTheSameColumns() throws SQLException {
+    void everyNonExemptTableHasAHistoryTableWithTheSameColumns() throws SQLException {
         assertThat(
                         named(
                                 """
@@ -115,7 +115,7 @@ class HistoryTablesTest {
 
     /** With a condition inside the union, looking up one organisation would read them all. */
     @Test
-    void aJoinFollowsIndexesIntoWhatWas() throws SQLException {
+    void joinOfHistoryTablesUsesIndexes() throws SQLException {
         List<String> plan = named(
                 """
                 EXPLAIN SELECT o.name FROM hito_past.contribution c JOIN hito_past.organisation o ON o.id = c.organisation

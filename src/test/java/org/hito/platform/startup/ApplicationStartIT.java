@@ -27,7 +27,7 @@ class ApplicationStartIT {
     Path folder;
 
     @Test
-    void saysThatItsFolderIsAnothersAsLongAsThatOneRuns() throws Exception {
+    void reportsADataFolderLockedByAnotherInstance() throws Exception {
         try (FileChannel file = FileChannel.open(
                         folder.resolve("hito.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
                 FileLock held = file.lock();
@@ -38,7 +38,7 @@ class ApplicationStartIT {
     }
 
     @Test
-    void saysThatAPortIsTakenBeforeAnythingElse() throws Exception {
+    void reportsAPortInUseBeforeCreatingTheDataFolder() throws Exception {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 ChildJvm child = start(
                         "--server.port=" + taken.getLocalPort(),
@@ -50,7 +50,7 @@ class ApplicationStartIT {
     }
 
     @Test
-    void takesTheDatabaseThatIsNamed() throws Exception {
+    void usesTheConfiguredDatabaseInsteadOfTheEmbeddedOne() throws Exception {
         TestPostgres.Database database = TestPostgres.fresh();
         try (ChildJvm child = start(
                 "--hito.data-dir=" + folder,

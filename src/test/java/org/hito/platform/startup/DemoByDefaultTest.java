@@ -11,7 +11,7 @@ class DemoByDefaultTest {
     private final MockEnvironment environment = new MockEnvironment();
 
     @Test
-    void isOnAndAtHomeWhereNothingWasAskedFor() {
+    void enablesTheDemoOnLoopbackWhenNothingIsConfigured() {
         process();
         assertThat(environment.getActiveProfiles()).containsExactly("demo");
         assertThat(environment.getProperty("server.address")).isEqualTo("127.0.0.1");
@@ -26,7 +26,7 @@ class DemoByDefaultTest {
     }
 
     @Test
-    void isOnWhereTheDatabaseIsNamedByAnEmptyText() {
+    void enablesTheDemoWhenTheDatasourceUrlIsEmpty() {
         environment.setProperty("spring.datasource.url", "");
         process();
         assertThat(environment.getActiveProfiles()).containsExactly("demo");
@@ -41,7 +41,7 @@ class DemoByDefaultTest {
     }
 
     @Test
-    void leavesAnAddressThatWasGiven() {
+    void keepsAConfiguredServerAddress() {
         environment.setProperty("server.address", "0.0.0.0");
         process();
         assertThat(environment.getProperty("server.address")).isEqualTo("0.0.0.0");

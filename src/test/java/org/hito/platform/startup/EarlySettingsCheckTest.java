@@ -14,7 +14,7 @@ class EarlySettingsCheckTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"99999", "-2", "abc", "80 80"})
-    void aPortIsANumber(String port) {
+    void rejectsAnInvalidPort(String port) {
         assertThatThrownBy(() -> start("server.port", port))
                 .isInstanceOf(StartupRefused.class)
                 .hasMessage("server.port is a number from 0 to 65535, and was given as " + port + ".");
@@ -22,7 +22,7 @@ class EarlySettingsCheckTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"nonsense", "postgresql://localhost/hito", "jdbc:mysql://localhost/hito"})
-    void aDatabaseIsPostgres(String url) {
+    void rejectsADatasourceUrlThatIsNotPostgresJdbc(String url) {
         assertThatThrownBy(() -> start("spring.datasource.url", url))
                 .isInstanceOf(StartupRefused.class)
                 .hasMessageContaining("jdbc:postgresql://localhost:5432/hito")
@@ -30,7 +30,7 @@ class EarlySettingsCheckTest {
     }
 
     @Test
-    void whatCanBeMeantIsLeftAlone() {
+    void acceptsValidAndUnrelatedSettings() {
         assertThatCode(() -> start("server.port", "0")).doesNotThrowAnyException();
         assertThatCode(() -> start("spring.datasource.url", "jdbc:postgresql://db/hito"))
                 .doesNotThrowAnyException();

@@ -19,7 +19,7 @@ class AmountsTest {
     }
 
     @Test
-    void millions_are_brief_and_less_is_written_out() {
+    void abbreviatesMillionsAndWritesSmallerAmountsInFull() {
         LocaleContextHolder.setLocale(Locale.forLanguageTag("es"));
         assertThat(amounts.brief(new BigDecimal("470000040"))).isEqualTo("470 M");
         assertThat(amounts.brief(new BigDecimal("1250000000"))).isEqualTo("1.250 M");
@@ -42,7 +42,7 @@ class AmountsTest {
     }
 
     @Test
-    void a_share_stays_within_its_whole() {
+    void percentageIsCappedAt100AndIsZeroForAZeroTotal() {
         assertThat(amounts.share(new BigDecimal("1"), new BigDecimal("3"))).isEqualByComparingTo("33.3");
         assertThat(amounts.share(new BigDecimal("5"), new BigDecimal("3"))).isEqualByComparingTo("100");
         assertThat(amounts.share(new BigDecimal("5"), BigDecimal.ZERO)).isEqualByComparingTo("0");

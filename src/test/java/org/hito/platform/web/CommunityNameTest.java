@@ -14,7 +14,7 @@ class CommunityNameTest {
         "Comunidad Cluster,'',Comunidad Cluster",
         "Cámara de Comercio,'',Cámara de Comercio"
     })
-    void whatAllChambersShareIsToldFromWhatIsTheirs(String name, String shared, String own) {
+    void splitsTheChamberOfCommercePrefixFromTheName(String name, String shared, String own) {
         assertThat(CommunityName.of(name)).isEqualTo(new CommunityName(shared, own));
     }
 }

@@ -58,12 +58,12 @@ class DateFormatterTest {
         "2028-03-20, en 16 meses",
         "2029-12-01, en 3 años"
     })
-    void saysHowFarADayIs(LocalDate day, String away) {
+    void dueDateShowsTheTimeRelativeToToday(LocalDate day, String away) {
         assertThat(dateFormatter.due(day)).endsWith(" (" + away + ")");
     }
 
     @Test
-    void saysItInTheLanguageOfTheReader() {
+    void dueDateIsFormattedInTheUsersLanguage() {
         LocaleContextHolder.setLocale(Locale.ENGLISH);
 
         assertThat(dateFormatter.due(LocalDate.of(2026, 11, 27))).isEqualTo("27 Nov 2026 (in 5 working days)");
@@ -71,7 +71,7 @@ class DateFormatterTest {
 
     @ParameterizedTest
     @CsvSource({"es, 30 dic 2026 – 2 ene 2027", "en, 30 Dec 2026 – 2 Jan 2027"})
-    void saysSeveralDaysFromTheFirstToTheLast(String language, String said) {
+    void formatsADateRange(String language, String said) {
         LocaleContextHolder.setLocale(Locale.forLanguageTag(language));
 
         assertThat(dateFormatter.formatIfDate("2026-12-30/2027-01-02")).isEqualTo(said);

@@ -30,7 +30,7 @@ class FastHandlerLookupTest {
     RequestMappingHandlerMapping handlers;
 
     @Test
-    void isWhatPagesAreFoundBy() {
+    void replacesTheDefaultHandlerMapping() {
         assertThat(handlers.getClass().getEnclosingClass()).isEqualTo(FastHandlerLookup.class);
     }
 
@@ -43,7 +43,7 @@ class FastHandlerLookupTest {
         "/api/forms/register-initiative/, 404",
         "/api/form/register-initiative, 404"
     })
-    void findsWhoAnswers(String path, int expected) throws Exception {
+    void matchesExactAndPercentEncodedPathsOnly(String path, int expected) throws Exception {
         mvc.perform(get(URI.create(path)).with(as.person("director"))).andExpect(status().is(expected));
     }
 }

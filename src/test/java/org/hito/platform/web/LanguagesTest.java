@@ -20,19 +20,19 @@ class LanguagesTest {
     }
 
     @Test
-    void theChoiceOfThePersonGoesBeforeTheBrowser() {
+    void userChoiceOverridesTheBrowserLanguage() {
         assertThat(language("en", "es")).isEqualTo("es");
         assertThat(language("es", "en")).isEqualTo("en");
     }
 
     @Test
-    void aLanguageThatIsNotSpokenIsNoChoice() {
+    void unsupportedLanguageChoiceIsIgnored() {
         assertThat(language("en", "fr")).isEqualTo("en");
         assertThat(language(null, "<script>")).isEqualTo("es");
     }
 
     @Test
-    void aHeaderThatCannotBeReadIsNoWish() {
+    void malformedAcceptLanguageHeaderFallsBackToSpanish() {
         MockHttpServletRequest request = new MockHttpServletRequest();
         request.addHeader("Accept-Language", "zz;;;");
         assertThat(resolver.resolveLocale(request).getLanguage()).isEqualTo("es");

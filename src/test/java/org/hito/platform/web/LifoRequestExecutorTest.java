@@ -28,7 +28,7 @@ class LifoRequestExecutorTest {
     }
 
     @Test
-    void theThreadThatWasBusyLastAnswersAgainAndAgain() {
+    void reusesTheMostRecentlyUsedThread() {
         List<Held> three = List.of(new Held(), new Held(), new Held());
         three.forEach(Held::end);
         Thread last = three.get(2).thread.join();
@@ -41,7 +41,7 @@ class LifoRequestExecutorTest {
     }
 
     @Test
-    void thoseBeyondTheLimitWaitInTheirOrderAndBeyondTheQueueAreRefused() {
+    void queuesExcessRequestsInOrderAndRejectsThemWhenTheQueueIsFull() {
         threads = of(1, 2);
         Held first = new Held();
         threads.execute(() -> answered.add("second"));
@@ -56,7 +56,7 @@ class LifoRequestExecutorTest {
     }
 
     @Test
-    void aRequestThatFailsOrIsInterruptedDoesNoHarmToTheNext() {
+    void failedOrInterruptedRequestDoesNotAffectTheNext() {
         threads = of(1, 9);
         Held first = new Held();
         threads.execute(() -> Thread.currentThread().interrupt());
@@ -73,7 +73,7 @@ class LifoRequestExecutorTest {
     }
 
     @Test
-    void noneIsForgottenThatComesAsAThreadGivesUpItsPlace() throws InterruptedException {
+    void noRequestIsLostWhenSubmittedWhileAThreadGoesIdle() throws InterruptedException {
         threads = of(1, Integer.MAX_VALUE);
         List<Thread> clients = IntStream.range(0, 2)
                 .mapToObj(n -> new Thread(() -> {
@@ -93,7 +93,7 @@ class LifoRequestExecutorTest {
     }
 
     @Test
-    void threadsThatAnOperatorHasChosenStay() {
+    void keepsAnExecutorThatIsAlreadyConfigured() {
         Executor chosen = Runnable::run;
         Http11NioProtocol protocol = new Http11NioProtocol();
         protocol.setExecutor(chosen);

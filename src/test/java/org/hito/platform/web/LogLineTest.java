@@ -39,7 +39,7 @@ class LogLineTest {
     As as;
 
     @Test
-    void aLineHasItsDayInTheZoneOfTheCommunityAndThePerson() {
+    void logLineHasTheTimeInTheCommunityZoneAndTheUsername() {
         UserLogContext.put("directora");
         try {
             assertThat(line()).startsWith("2026-12-31 22:04:05-05:00 WARN  directora El disco se llena");
@@ -50,7 +50,7 @@ class LogLineTest {
     }
 
     @Test
-    void thePersonIsTheOneWhoAsksAndNobodyAfterwards() throws Exception {
+    void mdcHoldsTheUsernameOnlyDuringTheRequest() throws Exception {
         Map<String, String> named = new HashMap<>();
         ApplicationListener<ServletRequestHandledEvent> handled =
                 event -> named.put(event.getRequestUrl(), String.valueOf(MDC.get("person")));

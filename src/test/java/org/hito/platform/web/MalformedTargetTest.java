@@ -31,7 +31,7 @@ class MalformedTargetTest {
                 "GET /{id} HTTP/1.1",
                 "GET noslash HTTP/1.1"
             })
-    void aPageIsAskedForByAnImpossiblePath(String line) throws IOException {
+    void malformedPagePathReturnsTheApplicationsOwn400Page(String line) throws IOException {
         String answer = ask(line);
         assertThat(answer).startsWith("HTTP/1.1 400");
         assertThat(answer).doesNotContain("Tomcat", "HTTP Status", "<script>", "Exception");
@@ -45,7 +45,7 @@ class MalformedTargetTest {
                 "GET /api/initiatives/%zz HTTP/1.1",
                 "PUT /api/rounds/%00/ballot HTTP/1.1"
             })
-    void aProgramGetsTheDocument(String line) throws IOException {
+    void malformedApiPathReturnsProblemJson(String line) throws IOException {
         String answer = ask(line + "\r\nAccept-Language: en");
         assertThat(answer).startsWith("HTTP/1.1 400");
         assertThat(answer)
@@ -54,7 +54,7 @@ class MalformedTargetTest {
     }
 
     @Test
-    void aHeadThatIsTooLongIsToldToo() throws IOException {
+    void oversizedRequestLineReturnsAClientErrorWithoutTomcatsPage() throws IOException {
         String answer = ask("GET /initiatives?q=" + "x".repeat(30_000) + " HTTP/1.1");
         assertThat(answer).startsWith("HTTP/1.1 4").doesNotContain("Tomcat", "HTTP Status");
     }

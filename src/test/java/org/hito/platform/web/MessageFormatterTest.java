@@ -50,7 +50,7 @@ class MessageFormatterTest {
                     es | Consejo: sesión el 2 oct 2026, 09:00, Cali.
                     en | Consejo: session on 2 Oct 2026, 09:00, Cali.
                     """)
-    void aMomentIsSaidInTheTimeOfTheCommunity(String language, String said) {
+    void formatsAnInstantInTheCommunityTimeZone(String language, String said) {
         LocaleContextHolder.setLocale(Locale.forLanguageTag(language));
 
         assertThat(messageFormatter.format(
@@ -60,7 +60,7 @@ class MessageFormatterTest {
     }
 
     @Test
-    void aDayIsSaidAsPeopleWriteIt() {
+    void formatsAnIsoDateAsALocalisedDate() {
         LocaleContextHolder.setLocale(Locale.forLanguageTag("es"));
 
         assertThat(messageFormatter.format(
@@ -70,7 +70,7 @@ class MessageFormatterTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"¿Quién?", "Cali, y más…", "Café S.A."})
-    void whatEndsItselfGetsNoFullStop(String place) {
+    void addsNoFullStopAfterClosingPunctuation(String place) {
         LocaleContextHolder.setLocale(Locale.forLanguageTag("es"));
 
         assertThat(messageFormatter.format("trail.council.session-convened", Map.of("actor", "Ana", "planned", place)))
@@ -79,7 +79,7 @@ class MessageFormatterTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"2026-02-30", "2026-13-01", "2026-02-30T10:00:00Z", "2026-10-02T99:99Z", "9999-99-99T.Z"})
-    void aTextThatOnlyLooksLikeADayStays(String typed) {
+    void leavesAnInvalidDateUnchanged(String typed) {
         LocaleContextHolder.setLocale(Locale.forLanguageTag("es"));
 
         assertThat(messageFormatter.format("trail.council.session-convened", Map.of("actor", typed, "planned", typed)))

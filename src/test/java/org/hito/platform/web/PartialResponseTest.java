@@ -26,7 +26,7 @@ class PartialResponseTest {
             mock(SizeLimitMessages.class));
 
     @Test
-    void a_failure_in_the_middle_of_an_answer_is_logged_and_thrown_on(CapturedOutput log) {
+    void failureAfterTheResponseIsCommittedIsLoggedAndRethrown(CapturedOutput log) {
         MockHttpServletRequest request = new MockHttpServletRequest("GET", "/api/community/export.zip");
         MockHttpServletResponse response = new MockHttpServletResponse();
         response.setCommitted(true);

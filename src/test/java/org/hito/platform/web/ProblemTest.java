@@ -39,7 +39,7 @@ class ProblemTest {
     JdbcClient jdbc;
 
     @Test
-    void aRefusalIsADocumentInTheLanguageAskedFor() throws Exception {
+    void apiErrorIsProblemJsonInTheRequestedLanguage() throws Exception {
         mvc.perform(get("/api/people").with(as.person("director")).header("Accept-Language", "en"))
                 .andExpect(status().isForbidden())
                 .andExpect(content().contentType(MediaType.APPLICATION_PROBLEM_JSON))
@@ -53,7 +53,7 @@ class ProblemTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"application/xml", "text/html", "application/pdf;q=0.9, text/*", "nonsense"})
-    void theInterfaceSpeaksJsonWhateverIsAccepted(String accept) throws Exception {
+    void apiReturnsJsonRegardlessOfTheAcceptHeader(String accept) throws Exception {
         mvc.perform(get("/api/me").with(as.person("director")).header("Accept", accept))
                 .andExpect(status().isOk())
                 .andExpect(content().contentType(MediaType.APPLICATION_JSON))
@@ -64,7 +64,7 @@ class ProblemTest {
     }
 
     @Test
-    void aRefusalOnAPageIsAPage() throws Exception {
+    void pageErrorIsHtmlUnlessJsonIsRequested() throws Exception {
         mvc.perform(get("/people").with(as.visitor("director")))
                 .andExpect(status().isForbidden())
                 .andExpect(content().contentTypeCompatibleWith(MediaType.TEXT_HTML))
@@ -87,7 +87,7 @@ class ProblemTest {
                 "{\"displayName\":1e999999999}",
                 "{\"username\":\"abc\\u0000\"}"
             })
-    void badJsonIsTheCallersFault(String json) throws Exception {
+    void invalidJsonIsAClientError(String json) throws Exception {
         mvc.perform(post("/api/people")
                         .with(as.person("admin"))
                         .contentType(MediaType.APPLICATION_JSON)
@@ -99,7 +99,7 @@ class ProblemTest {
     }
 
     @Test
-    void deepJsonIsTheCallersFault() throws Exception {
+    void deeplyNestedJsonIsABadRequest() throws Exception {
         for (String json :
                 new String[] {"[".repeat(100_000), "{\"a\":".repeat(100_000), "{\"roles\":" + "[".repeat(5_000)}) {
             mvc.perform(post("/api/people")
@@ -111,7 +111,7 @@ class ProblemTest {
     }
 
     @Test
-    void everyRefusalOfTheFrameworkHasItsStatus() throws Exception {
+    void frameworkErrorsMapToTheirHttpStatus() throws Exception {
         mvc.perform(get("/api/people?limit=x").with(as.person("admin"))).andExpect(status().isBadRequest());
         mvc.perform(get("/api/people?limit=201").with(as.person("admin"))).andExpect(status().isBadRequest());
         mvc.perform(get("/api/people?after=nonsense").with(as.person("admin"))).andExpect(status().isBadRequest());
@@ -139,7 +139,7 @@ class ProblemTest {
     }
 
     @Test
-    void refusalsOfSignedInPeopleAreOnRecord() throws Exception {
+    void deniedAccessOfASignedInUserIsAuditedWithoutTheQueryString() throws Exception {
         mvc.perform(get("/api/people?q=typed-secret").with(as.person("refused-one")));
         mvc.perform(get("/api/nothing-there").with(as.person("refused-one")));
         mvc.perform(get("/api/people"));
@@ -158,7 +158,7 @@ class ProblemTest {
     }
 
     @Test
-    void conflictsAreConflictsHoweverTheyShow() {
+    void mapsConflictsTo409AndOtherExceptionsTo400Or500() {
         assertThat(ProblemMapper.of(new OptimisticLockingFailureException("x"))
                         .status()
                         .value())

@@ -17,7 +17,7 @@ class RateLimitTest {
     private Duration elapsed = Duration.ZERO;
 
     @Test
-    void aCallerThatWaitsAsLongAsItIsToldGetsThrough() {
+    void callerIsAdmittedAfterWaitingTheReportedDelay() {
         RateLimit limit = perMinute(3);
         IntStream.range(0, 3).forEach(it -> limit.consume("a"));
 

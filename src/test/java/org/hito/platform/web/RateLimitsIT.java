@@ -133,7 +133,7 @@ class RateLimitsIT {
     }
 
     @Test
-    void aFloodOfIdenticalRefusalsIsSummarisedInTheAuditLog() throws Exception {
+    void aFloodOfIdenticalRejectionsIsSummarisedInTheAuditLog() throws Exception {
         people.add("reviewer", Role.AUDITOR);
         for (int i = 0; i < 20; i++) {
             assertThat(send(by("flooder", "/api/people")).statusCode()).isEqualTo(403);
@@ -157,7 +157,7 @@ class RateLimitsIT {
     }
 
     @Test
-    void anOversizedRequestIsToldWhichLimitItExceeds() throws Exception {
+    void errorForAnOversizedRequestNamesTheExceededLimit() throws Exception {
         String field = "--b\r\nContent-Disposition: form-data; name=\"note\"\r\n\r\n%s\r\n";
 
         assertTooLarge(upload("sender", file("a.csv", "x".repeat(1_100_000))), "file is larger than the limit of 1 MB");

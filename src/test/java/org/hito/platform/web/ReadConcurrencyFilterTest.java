@@ -28,7 +28,7 @@ class ReadConcurrencyFilterTest {
     }
 
     @Test
-    void readersWaitInTheirOrderAndNobodyElseDoes() throws Exception {
+    void pageReadsQueueInOrderWhileWritesAssetsAndHealthChecksPass() throws Exception {
         ReadConcurrencyFilter filter = new ReadConcurrencyFilter(1, Duration.ofDays(1));
         takeTheTurn(filter);
         for (String path : List.of("/second", "/third")) {
@@ -46,7 +46,7 @@ class ReadConcurrencyFilterTest {
     }
 
     @Test
-    void whatTakesLongKeepsNobodyWaiting() throws Exception {
+    void waitingRequestProceedsAfterTheTimeout() throws Exception {
         ReadConcurrencyFilter filter = new ReadConcurrencyFilter(1, Duration.ofMillis(1));
         takeTheTurn(filter);
 
@@ -56,7 +56,7 @@ class ReadConcurrencyFilterTest {
     }
 
     @Test
-    void aPageThatFailsGivesItsTurnBack() throws Exception {
+    void failedRequestReleasesItsPermit() throws Exception {
         ReadConcurrencyFilter filter = new ReadConcurrencyFilter(1, Duration.ofDays(1));
         assertThatIllegalStateException()
                 .isThrownBy(() -> ask(filter, "GET", "/first", (request, response) -> {

@@ -20,7 +20,7 @@ class RejectionCountsTest {
     private final RejectionCounts counts = new RejectionCounts(2, 5);
 
     @Test
-    void identicalRefusalsBeyondTheLimitBecomeOneSummaryWhenTheWindowEnds() {
+    void identicalRejectionsBeyondTheLimitBecomeOneSummaryWhenTheWindowEnds() {
         assertThat(IntStream.range(0, 5).mapToObj(i -> counts.admit(refusal(person, "/a", i), START.plusSeconds(i))))
                 .containsExactly(true, true, false, false, false);
         assertThat(counts.admit(refusal(person, "/b", 0), START)).isTrue();

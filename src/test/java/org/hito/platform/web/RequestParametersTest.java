@@ -73,7 +73,7 @@ class RequestParametersTest {
     }
 
     @Test
-    void writesImportsAndDownloadsReportThemToo() throws Exception {
+    void writesImportsAndDownloadsReportUnknownParameters() throws Exception {
         UUID director = as.view("director").id();
         MockHttpServletResponse created = send(
                 director,
@@ -108,7 +108,7 @@ class RequestParametersTest {
     }
 
     @Test
-    void aNewerRouteRejectsThem() throws Exception {
+    void aNewerRouteRejectsUnknownParameters() throws Exception {
         CreationScene.Stage stage = creation.registered();
         String team = "/api/initiatives/" + stage.initiative() + "/team";
 

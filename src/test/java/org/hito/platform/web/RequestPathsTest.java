@@ -18,7 +18,7 @@ class RequestPathsTest {
                 "/search?q=%FF%zz%4 | /search?q=%FF%zz%4",
                 "/search | /search"
             })
-    void words_are_readable(String asked, String told) {
+    void decodesAUrlForDisplayButKeepsReservedAndInvalidEscapes(String asked, String told) {
         assertThat(RequestPaths.readable(asked)).isEqualTo(told);
     }
 }

@@ -44,7 +44,7 @@ class TemplateRulesTest {
     }
 
     @Test
-    void beansAreAskedOutsideOfAddressesAndFragments() {
+    void linkAndFragmentExpressionsReferenceNoBeans() {
         assertThat(tags(tag -> Pattern.compile("\\sth:(replace|insert|href|src|action)=\"[^\"]*\\$\\{[^}]*@[a-z]")
                         .matcher(tag)
                         .find()))

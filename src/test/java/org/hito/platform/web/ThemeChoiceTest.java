@@ -12,12 +12,12 @@ class ThemeChoiceTest {
     private final MockHttpServletResponse response = new MockHttpServletResponse();
 
     @Test
-    void withoutAChoiceTheSystemDecides() {
+    void noThemeIsSetByDefault() {
         assertThat(ThemeChoice.of(request)).isNull();
     }
 
     @Test
-    void aChoiceHoldsForThisPageAndIsKept() {
+    void chosenThemeAppliesToTheRequestAndIsStoredInACookie() {
         request.setParameter("theme", "dark");
 
         new ThemeChoice().preHandle(request, response, this);
@@ -27,7 +27,7 @@ class ThemeChoiceTest {
     }
 
     @Test
-    void anythingElseIsNoTheme() {
+    void unknownThemeValuesAreIgnored() {
         request.setParameter("theme", "dark\" onload=\"");
         request.setCookies(new Cookie("theme", "pink"));
 

@@ -27,7 +27,7 @@ class UnknownKeysTest {
     As as;
 
     @Test
-    void people_and_bodies_refuse_them_all_at_once() throws Exception {
+    void personAndBodyEndpointsReportAllUnknownKeysInOneError() throws Exception {
         String name = "Consejo " + UUID.randomUUID();
 
         String person = refused(
@@ -53,7 +53,7 @@ class UnknownKeysTest {
     }
 
     @Test
-    void a_key_inside_is_named_by_its_path() throws Exception {
+    void nestedUnknownKeyIsReportedByItsPath() throws Exception {
         String refused = refused(
                 post("/api/bodies"),
                 "{\"kind\":\"COMMITTEE\",\"name\":\"N\",\"settings\":{\"quorun\":\"1/2\"},\"zone\":1}");

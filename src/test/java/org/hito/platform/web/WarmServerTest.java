@@ -16,7 +16,7 @@ class WarmServerTest {
     ApplicationContext context;
 
     @Test
-    void theWebServerAnswersWithTheThreadsThatWereBusyLast() {
+    void tomcatUsesTheLifoRequestExecutor() {
         TomcatWebServer server = (TomcatWebServer) ((WebServerApplicationContext) context).getWebServer();
 
         assertThat(server.getTomcat().getConnector().getProtocolHandler().getExecutor())

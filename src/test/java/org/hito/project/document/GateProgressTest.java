@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class GateProgressTest {
 
     @Test
-    void a_project_stands_before_one_gate_and_has_passed_those_before_it() {
+    void marksGatesAsPassedCurrentOrAhead() {
         List<GateStep> legs = legs(Gate.G1, ProjectStatus.ACTIVE, decision(Gate.G0, GateOutcome.GO));
         assertThat(legs)
                 .extracting(GateStep::place)
@@ -26,7 +26,7 @@ class GateProgressTest {
     }
 
     @Test
-    void a_gate_tells_its_last_decision_and_how_often_it_was_decided() {
+    void gateShowsItsLastDecisionAndTheNumberOfDecisions() {
         GateStep gateStep = legs(
                         Gate.G1,
                         ProjectStatus.HELD,
@@ -40,7 +40,7 @@ class GateProgressTest {
     }
 
     @Test
-    void a_closed_project_has_passed_all_of_them() {
+    void closedProjectHasPassedAllGates() {
         assertThat(legs(Gate.G4, ProjectStatus.CLOSED)).isNotEmpty().allMatch(it -> it.place() == Place.PASSED);
     }
 

@@ -84,7 +84,7 @@ class MoneyPermissionsTest {
     }
 
     @Test
-    void in_each_state_of_a_contribution() {
+    void offeredActionsDependOnTheStateOfTheContribution() {
         assertThat(offered(promised("INITIATIVE"))).containsExactly("receive", "withdraw", "reschedule", "write-off");
         assertThat(offered(received("INITIATIVE"))).containsExactly("receive", "spend", "reschedule", "write-off");
         assertThat(offered(spent("INITIATIVE"))).containsExactly("receive", "reschedule", "write-off");
@@ -93,7 +93,7 @@ class MoneyPermissionsTest {
     }
 
     @Test
-    void in_each_state_of_a_project() {
+    void offeredActionsDependOnTheStateOfTheProject() {
         String given = received(project.toString());
         String expected = promised(project.toString());
         assertThat(offered(received(project.toString())))
@@ -117,7 +117,7 @@ class MoneyPermissionsTest {
     }
 
     @Test
-    void to_each_role_and_to_nobody_while_the_initiative_is_on_hold() {
+    void actionsAreOfferedOnlyToTheTeamAndToNobodyWhileTheInitiativeIsOnHold() {
         Map<String, UUID> people = new LinkedHashMap<>();
         people.put("director", stage.director());
         people.put("professional", member("PROFESSIONAL"));
@@ -151,7 +151,7 @@ class MoneyPermissionsTest {
 
     /** A page shows the rejection next to the fields, and its transaction rolls back what was written meanwhile. */
     @Test
-    void what_a_rule_refuses_on_a_page_is_on_record_and_what_was_mistyped_is_not() {
+    void ruleViolationsOnAPageAreAuditedButInputErrorsAreNot() {
         spend(422, "", "SUPPORT");
         assertThat(refusals()).isEmpty();
         spend(422, "1", "SUPPORT_TO_FIRM");

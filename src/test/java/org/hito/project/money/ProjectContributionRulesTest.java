@@ -88,7 +88,7 @@ class ProjectContributionRulesTest {
     }
 
     @Test
-    void no_more_is_spent_of_all_contributions_than_gates_have_released() {
+    void spendingAcrossContributionsCannotExceedTheReleasedAmount() {
         String one = received("Fundación Uno", "ACADEMIA");
         String two = received("Fundación Dos", "ACADEMIA");
         spend(200, one, "6", null);
@@ -102,7 +102,7 @@ class ProjectContributionRulesTest {
     }
 
     @Test
-    void what_is_held_or_killed_spends_nothing_and_what_has_ended_takes_nothing() {
+    void heldOrKilledProjectRejectsMovementsAndKilledProjectRejectsContributions() {
         String given = received("Fundación Uno", "ACADEMIA");
         change(it -> it.decide(GateOutcome.HOLD, LocalDate.of(2199, 1, 1), true, NOW));
         assertThat(JsonPath.<String>read(spend(409, given, "1", null), "$.type"))
@@ -120,7 +120,7 @@ class ProjectContributionRulesTest {
     }
 
     @Test
-    void nothing_is_spent_before_the_first_money_of_the_project() {
+    void expenseCannotPredateTheFirstFundsOfTheProject() {
         String spending =
                 "{\"data\":{\"amount\":1,\"spentOn\":\"%s\",\"concept\":\"c\",\"payee\":\"Imprenta\",\"purpose\":\"EVENTS\"}}";
         String path = "/api/projects/" + project + "/spendings";
@@ -132,7 +132,7 @@ class ProjectContributionRulesTest {
     }
 
     @Test
-    void firms_are_paid_of_no_contribution_whatever_is_written_behind_their_name() {
+    void firmIsRejectedAsPayeeRegardlessOfItsLegalForm() {
         promised("Telares del Valle S.A.S.", "FIRM");
         String ofProject = received("Fundación Uno", "ACADEMIA");
         String ofInitiative =
@@ -149,7 +149,7 @@ class ProjectContributionRulesTest {
     }
 
     @Test
-    void the_only_contribution_of_a_firm_stays_from_the_assessment_on() {
+    void lastFirmContributionCannotBeWithdrawnAfterTheAssessment() {
         String only = promised("Telares Uno", "FIRM");
         String other = promised("Universidad", "ACADEMIA");
         pass(Gate.G1, Gate.G2);

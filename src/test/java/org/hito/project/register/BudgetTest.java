@@ -27,7 +27,7 @@ class BudgetTest {
     }
 
     @Test
-    void keepsWhatWasReleasedWhenTheRestIsPlannedAnew() {
+    void replanningKeepsReleasedAmounts() {
         Budget budget = release(estimated(), Purpose.EXECUTION);
 
         Budget after = new Budget(budget.planned(
@@ -41,7 +41,7 @@ class BudgetTest {
     }
 
     @Test
-    void paysWorkBeforeTheExecutionOnceHoweverOftenItIsDone() {
+    void replanningDoesNotBudgetAReleasedStageAgain() {
         Budget budget = release(release(estimated(), Purpose.SCREENING), Purpose.EXECUTION);
 
         Budget after = budget.planned(Budget.estimated(amount(10), amount(80), BigDecimal.ZERO, amount(50)));

@@ -44,7 +44,7 @@ class ProjectTest {
     }
 
     @Test
-    void cannotBeLedPastAGateThatItHasNotPassed() {
+    void cannotEnterAStageBeforeThePreviousGateIsPassed() {
         Project project = proposed();
         assertThatThrownBy(() -> project.enter(Gate.G1, false)).hasMessageContaining("before G0 is passed");
 
@@ -55,7 +55,7 @@ class ProjectTest {
     }
 
     @Test
-    void leavesUnreleasedWhatAnEarlyEndDoesNotNeed() {
+    void finishingEarlyLeavesTheRemainingBudgetUnreleased() {
         Project project = proposed();
         decided(project, GateOutcome.GO, GateOutcome.GO);
         formulated(project, 1);
@@ -68,7 +68,7 @@ class ProjectTest {
     }
 
     @Test
-    void releasesNothingTwiceWhenItComesBack() {
+    void recycledProjectDoesNotReleaseTheSameFundsTwice() {
         Project project = proposed();
         decided(project, GateOutcome.GO, GateOutcome.RECYCLE);
         assertThat(project.gate()).isEqualTo(Gate.G0);
@@ -81,7 +81,7 @@ class ProjectTest {
     }
 
     @Test
-    void doesNotGoOnWithoutWhatMustBeThere() {
+    void goDecisionIsRejectedWhileMandatoryCriteriaAreUnmet() {
         Project project = proposed();
 
         assertThatThrownBy(() -> project.decide(GateOutcome.GO, null, false, NOW))
@@ -106,7 +106,7 @@ class ProjectTest {
     }
 
     @Test
-    void isStoppedUntilTheLastOfItsLapsedConditionsIsMadeGood() {
+    void fundsStayFrozenUntilEverySpendingStopIsLifted() {
         Project project = proposed();
         decided(project, GateOutcome.GO, GateOutcome.GO);
         formulated(project, 1);

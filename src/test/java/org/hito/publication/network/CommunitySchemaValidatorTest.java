@@ -31,12 +31,12 @@ class CommunitySchemaValidatorTest {
     private final CommunitySchemaValidator shape = new CommunitySchemaValidator();
 
     @Test
-    void everyKindOfFigureHasTheStatedShape() {
+    void validCommunityDataHasNoViolations() {
         assertThat(shape.violations(told(it -> {}))).isEmpty();
     }
 
     @Test
-    void whatStrangersMakeUpIsFoundByItsPlace() {
+    void reportsEachViolationWithItsJsonPath() {
         assertThat(shape.violations(told(it -> it.put("schema", "urn:other:1"))))
                 .containsExactly("$.schema const");
         assertThat(shape.violations(told(it -> it.remove("totals")))).containsExactly("$ required");

@@ -103,7 +103,7 @@ class NeighboursTest {
     }
 
     @Test
-    void whoeverFallsSilentKeepsItsLastFiguresWithTheirDate() {
+    void failingNeighbourKeepsItsLastMetricsAndTheirDate() {
         Neighbour named = community.as(admin, () -> neighbours.name(address()));
         assertThat(named.told())
                 .isNotNull()
@@ -130,7 +130,7 @@ class NeighboursTest {
     }
 
     @Test
-    void nothingIsTakenThatIsTooLargeLeadsElsewhereOrHasAnotherShape() {
+    void rejectsOversizedMalformedAndRedirectedResponses() {
         body = "\"" + "x".repeat(1_000_001) + "\"";
         assertThat(trouble()).endsWith(".large");
         body = "{\"schema\":\"" + PublicCommunity.SCHEMA + "\"}";
@@ -151,7 +151,7 @@ class NeighboursTest {
     }
 
     @Test
-    void thisMachineIsNotAskedUnlessASettingAllowsIt() {
+    void privateAddressIsNotFetchedByDefault() {
         Neighbour named = community.as(admin, () -> asInstalled.name(address()));
 
         assertThat(named.trouble()).endsWith(".private");
@@ -159,7 +159,7 @@ class NeighboursTest {
     }
 
     @Test
-    void onlyAdministratorsNameCommunitiesAndOnlyByPlainAddresses() {
+    void onlyAdministratorsAddCommunitiesAndUrlsAreValidatedAndNormalised() {
         UUID director = community.person("director", "DIRECTOR");
         assertThatThrownBy(() -> community.as(
                         director,

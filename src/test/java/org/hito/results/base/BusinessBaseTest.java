@@ -160,7 +160,7 @@ class BusinessBaseTest {
     }
 
     @Test
-    void thePageAsksWithoutASecondUpload() {
+    void importQuestionsAreAnsweredOnThePageWithoutASecondUpload() {
         submit(200, base + "/codes", "'codes':'351, 4321','chambers':'Ibagué'");
         String upload = uploadOnPage(sample("chamber-extract.csv"));
         assertThat(page(base, stage.director())).contains("«MA»", "«IA»");

@@ -56,7 +56,7 @@ class MeasurementFileTest {
     JdbcClient jdbc;
 
     @Test
-    void a_workbook_is_shown_line_by_line_and_what_is_wrong_stays_to_be_mended() throws IOException {
+    void workbookIsPreviewedByLineAndInvalidLinesRemainForCorrection() throws IOException {
         Stage stage = scene.registered();
         String indicator = indicator(stage, "Empleos formales");
         MockMultipartFile file = new MockMultipartFile("file", "indicadores.xlsx", null, workbook());
@@ -150,7 +150,7 @@ class MeasurementFileTest {
     }
 
     @Test
-    void years_side_by_side_head_what_was_measured_in_each_and_a_share_is_what_the_cell_shows() throws IOException {
+    void importsYearColumnsAndReadsPercentCellsAsPercentages() throws IOException {
         Stage stage = scene.registered();
         String share = indicator(stage, "Empresas que exportan");
         indicator(stage, "Ventas");
@@ -184,7 +184,7 @@ class MeasurementFileTest {
     }
 
     @Test
-    void firms_are_compared_in_groups_and_never_told_one_by_one() {
+    void firmsAreComparedInGroupsAndNeverShownIndividually() {
         Stage stage = scene.registered();
         indicator(stage, "Ventas");
         indicator(stage, "Empleos");
@@ -232,7 +232,7 @@ class MeasurementFileTest {
     }
 
     @Test
-    void the_text_of_a_preview_records_what_the_answers_meant() {
+    void previewTextIncludesTheAnswersToImportQuestions() {
         Stage stage = scene.registered();
         String sales = indicator(stage, "Ventas");
         byte[] file = "Fecha;Bruto;Neto\n03/04/2024;9;6.164".getBytes(StandardCharsets.UTF_8);
@@ -266,7 +266,7 @@ class MeasurementFileTest {
     }
 
     @Test
-    void a_replaced_value_in_the_takeout_does_not_come_back() {
+    void reimportingAnExportDoesNotRestoreAReplacedValue() {
         Stage stage = scene.registered();
         String sales = indicator(stage, "Ventas");
         send(200, "", "Ventas;2024;7", stage);
@@ -284,7 +284,7 @@ class MeasurementFileTest {
     }
 
     @Test
-    void a_repeated_day_is_pointed_out_and_the_count_is_true() {
+    void duplicateDatesAreReportedAndNotCountedAsRecorded() {
         Stage stage = scene.registered();
         indicator(stage, "Ventas");
         String conflict = "Ventas;2024;7\nVentas;2024-12-31;8";
@@ -300,7 +300,7 @@ class MeasurementFileTest {
     }
 
     @Test
-    void the_lines_that_are_left_keep_the_decimal_sign_of_their_column() {
+    void unimportedLinesKeepTheDecimalSignOfTheirColumn() {
         Stage stage = scene.registered();
         indicator(stage, "Ventas");
 

@@ -39,7 +39,7 @@ class EvaluationDesignTest {
     CreationScene scene;
 
     @Test
-    void it_changes_with_its_history_and_only_by_the_team() {
+    void designIsVersionedAndOnlyTheTeamCanChangeIt() {
         Stage stage = scene.registered();
         String design = "/api/initiatives/" + stage.initiative() + "/evaluation-design";
         UUID adviser = scene.adviser(stage);

@@ -59,7 +59,7 @@ class ResultCorrectionTest {
     }
 
     @Test
-    void theCouncilDecidesOnAChangeOfWhatAnIndicatorIsJudgedBy() {
+    void changingUnitDirectionOrPastTargetOfAMeasuredIndicatorNeedsTheCouncil() {
         measure(12, scene.today);
         assertThat(scene.page("/records/indicator/" + indicator + "/correct")).contains("el cambio pasa al consejo");
 
@@ -127,7 +127,7 @@ class ResultCorrectionTest {
     }
 
     @Test
-    void theRestOfAMeasuredIndicatorIsCorrectedAtOnce() {
+    void nameSourceAndFutureTargetOfAMeasuredIndicatorAreCorrectedAtOnce() {
         String measurement = measure(12, scene.today);
         scene.correct(200, "indicator", indicator, "targets", IndicatorSample.targets(scene, 12, 25));
         scene.correct(200, "indicator", indicator, "name", "Empresas con sello", "source", "Auditoría");

@@ -74,14 +74,14 @@ class IndicatorChartTest {
     }
 
     @Test
-    void its_table_goes_by_day_and_says_what_counts_no_more() {
+    void tableListsValuesByDateAndMarksThoseOfAnEarlierSeries() {
         assertThat(read.values())
                 .extracting(IndicatorValueRow::kind)
                 .containsExactly(Kind.BASELINE, Kind.MEASURED, Kind.ANOTHER_BASELINE, Kind.EARLIER, Kind.MEASURED);
     }
 
     @Test
-    void nobody_is_late_with_a_series_that_has_just_begun() {
+    void firstMeasurementOfANewSeriesIsDueOnePeriodAfterItsAdoption() {
         assertThat(indicator.due(null, DECIDED)).isEqualTo(DECIDED.plusMonths(1));
         assertThat(indicator.followedSince()).isEqualTo("2026-12-20T12:00:00Z");
     }

@@ -34,7 +34,7 @@ class IndicatorReadingTest {
         "UP,  50,  50, 100,  48,   4, ON_COURSE",
         "DOWN, 0,   0, 100,   1, 100, OFF_COURSE"
     })
-    void tells_how_far_a_value_stays_behind(
+    void computesTheLagBehindTheTargetPathAndItsReading(
             Direction direction,
             BigDecimal from,
             BigDecimal to,
@@ -53,7 +53,7 @@ class IndicatorReadingTest {
 
     @ParameterizedTest
     @CsvSource({"NO_BASELINE, 0", "NO_TARGET, 0", "NOT_MEASURED, 5", "COMPARABLE, 2"})
-    void says_openly_that_there_is_nothing_to_read(String basis, int missed) {
+    void readingIsNoDataWithoutBaselineTargetOrRecentMeasurement(String basis, int missed) {
         assertThat(read(basis, missed, 0)).isEqualTo("NO_DATA");
     }
 

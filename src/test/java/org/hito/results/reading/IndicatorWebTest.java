@@ -106,7 +106,7 @@ class IndicatorWebTest {
     }
 
     @Test
-    void another_baseline_takes_the_council_and_begins_another_series() {
+    void baselineChangeNeedsCouncilApprovalAndStartsANewSeries() {
         Stage stage = scene.registered();
         UUID director = stage.director();
         String results = "/initiatives/" + stage.initiative() + "/results";
@@ -302,7 +302,7 @@ class IndicatorWebTest {
     }
 
     @Test
-    void advisers_and_council_read_it_with_its_evidence_and_strangers_do_not_know_it() {
+    void advisersAndCouncilCanReadAnIndicatorAndItsEvidenceButOutsidersCannot() {
         Stage stage = scene.registered();
         UUID adviser = scene.adviser(stage);
         String results = "/initiatives/" + stage.initiative() + "/results";

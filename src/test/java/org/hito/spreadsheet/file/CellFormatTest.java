@@ -35,7 +35,7 @@ class CellFormatTest {
             [h]:mm                  | 1.5                | 36:00
             dd/mm/yyyy              | 900000000          | #NUM!
             """)
-    void reads_what_the_format_means(String format, BigDecimal stored, String text) {
+    void convertsAStoredNumberAccordingToItsCellFormat(String format, BigDecimal stored, String text) {
         assertThat(CellFormat.of(format).cell(stored, false).text()).isEqualTo(text);
     }
 

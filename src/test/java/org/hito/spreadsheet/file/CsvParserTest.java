@@ -22,7 +22,7 @@ class CsvParserTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "windows-1252", "UTF-16"})
-    void letters_are_read_however_a_spreadsheet_wrote_them(String charset) {
+    void decodesUtf8Utf16AndWindows1252(String charset) {
         Sheet sheet = read("Razón social;Municipio\r\nTejidos Ñandú;Itagüí\r\n", Charset.forName(charset));
 
         assertThat(sheet.header()).containsExactly("Razón social", "Municipio");
@@ -30,7 +30,7 @@ class CsvParserTest {
     }
 
     @Test
-    void a_mark_of_utf_8_is_no_part_of_the_first_heading() {
+    void stripsTheUtf8ByteOrderMark() {
         assertThat(read("\ufeffNombre,NIT\nUna,1", StandardCharsets.UTF_8).header())
                 .containsExactly("Nombre", "NIT");
     }
@@ -90,7 +90,7 @@ class CsvParserTest {
     }
 
     @Test
-    void what_our_export_marks_for_spreadsheets_comes_back_as_it_was() {
+    void formulaEscapingOfTheCsvExportRoundTrips() {
         List<String> names = List.of("=1+1 Igual", "'=ya marcada", "'comillas'", "-");
 
         Sheet sheet = read(
@@ -100,7 +100,7 @@ class CsvParserTest {
     }
 
     @Test
-    void what_is_no_text_and_what_is_too_long_is_refused() {
+    void rejectsBinaryContentAndTooManyLines() {
         assertThatThrownBy(() -> read("Nombre\0;Tipo\n", StandardCharsets.UTF_8))
                 .isInstanceOf(WrongFileType.class);
         String line = "Una;FIRM\n";

@@ -32,7 +32,7 @@ class XlsxParserTest {
     Path folder;
 
     @Test
-    void the_first_sheet_that_is_seen_is_read_and_numbers_keep_their_digits() throws IOException {
+    void readsTheFirstVisibleSheetAndKeepsAllDigitsOfNumbers() throws IOException {
         Sheet sheet = read(workbook());
 
         assertThat(sheet.header()).containsExactly("Nombre", "NIT", "Tractora");
@@ -42,7 +42,7 @@ class XlsxParserTest {
     }
 
     @Test
-    void of_a_formula_the_value_is_read_and_nothing_is_reckoned() throws IOException {
+    void readsTheCachedValueOfAFormulaWithoutEvaluatingIt() throws IOException {
         byte[] file = patched(
                 workbook(),
                 "xl/worksheets/sheet2.xml",
@@ -53,7 +53,7 @@ class XlsxParserTest {
     }
 
     @Test
-    void an_error_comes_as_the_spreadsheet_writes_it() throws IOException {
+    void errorCellIsReadAsItsErrorText() throws IOException {
         byte[] file = patched(
                 workbook(),
                 "xl/worksheets/sheet2.xml",
@@ -70,14 +70,14 @@ class XlsxParserTest {
     }
 
     @Test
-    void a_workbook_that_cannot_be_read_is_asked_for_as_a_spreadsheet() {
+    void unreadableWorkbookIsRejectedAsAWrongFileType() {
         assertThatThrownBy(() -> read(new byte[] {1, 2, 3}))
                 .isInstanceOfSatisfying(
                         WrongFileType.class, it -> assertThat(it.messageKey()).isEqualTo("problem.sheet-content"));
     }
 
     @Test
-    void a_document_type_and_its_entities_are_refused_or_left_alone() throws IOException {
+    void rejectsAWorkbookWithAnExternalEntity() throws IOException {
         Path secret = Files.writeString(folder.resolve("secret.txt"), "the secret");
         byte[] file = patched(
                 workbook(),
@@ -91,7 +91,7 @@ class XlsxParserTest {
     }
 
     @Test
-    void what_unpacks_to_too_much_or_is_no_workbook_is_refused() throws IOException {
+    void rejectsZipBombsAndFilesThatAreNotWorkbooks() throws IOException {
         byte[] bomb =
                 patched(workbook(), "xl/worksheets/sheet2.xml", "<sheetData>", "<sheetData>" + " ".repeat(70 << 20));
 
@@ -105,7 +105,7 @@ class XlsxParserTest {
 
     @Test
     @Timeout(20)
-    void cells_that_lie_or_measure_beyond_a_spreadsheet_are_refused_before_room_is_made_for_them() throws IOException {
+    void rejectsOutOfRangeAddressesOversizedCellsAndTooManyCells() throws IOException {
         for (String address : List.of("<c r=\"ZZZZZZ2\" t=\"n\"><v>1</v></c>", "<c r=\"&#90;ZZZZZ2\"><v>1</v></c>")) {
             byte[] file = withCells(address);
             assertThatThrownBy(() -> read(file)).isInstanceOf(WrongFileType.class);
@@ -151,7 +151,7 @@ class XlsxParserTest {
     }
 
     @Test
-    void a_zero_is_no_result_if_the_workbook_was_never_calculated() throws IOException {
+    void zeroFormulaResultIsAnErrorIfTheWorkbookWasNeverCalculated() throws IOException {
         byte[] saved = withCells("<c r=\"D2\"><f>1+1</f><v>0</v></c><c><f>1+1</f><v>2</v></c><c><v>0</v></c>");
         Sheet never =
                 read(patched(saved, "xl/workbook.xml", "</workbook>", "<calcPr fullCalcOnLoad=\"1\"/></workbook>"));

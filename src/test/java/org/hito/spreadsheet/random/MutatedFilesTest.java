@@ -66,7 +66,7 @@ class MutatedFilesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"all-cell-types.csv", "all-cell-types.xlsx"})
-    void streamedFile(String name) throws IOException {
+    void mutatedStreamedFileIsReadOrRejected(String name) throws IOException {
         byte[] valid = sample(name);
         Mutator.check(it -> it.file(valid), it -> new SheetStreamer(reader)
                 .read(name, new ByteArrayResource(it), new AllCells()));
@@ -78,7 +78,7 @@ class MutatedFilesTest {
                 "Exportaciones\t2025-II\t1.250,5\t\"Censo; 2\"\nAhorro en compras;31/12/2025;7 %",
                 "Concepto;2024;;2025\n;III;IV;I\nBello\nExportaciones;1;2;3\nCali\nExportaciones;4;5;6\nTotal;5;7;9"
             })
-    void pastedText(String valid) {
+    void mutatedPastedTextIsReadOrRejected(String valid) {
         Mutator.check(it -> it.text(valid), it -> interpret(reader.paste(it)));
     }
 

@@ -123,7 +123,7 @@ class IssuedStatementTest {
     }
 
     @Test
-    void anEntryThatIsAnnulledLeavesNothing() {
+    void annullingALaterEntryClearsItsDifferenceAndNotification() {
         String pledge = pledge(funder, "INITIATIVE");
         issue(Map.of());
         String receipt = money.receive(pledge, 70, "day", past);
@@ -161,7 +161,7 @@ class IssuedStatementTest {
     }
 
     @Test
-    void pledgesThatComeAndGoAreDifferences() {
+    void annulledAndNewPledgesAreReportedAsDifferences() {
         String annulled = pledge(funder, "INITIATIVE");
         issue(Map.of("to", past));
         money.annul(200, "contribution", annulled);

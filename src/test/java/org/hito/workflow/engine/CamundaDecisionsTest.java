@@ -39,7 +39,7 @@ class CamundaDecisionsTest {
     RepositoryService repository;
 
     @Test
-    void a_new_table_says_what_it_holds_of_inputs_that_the_last_one_knew() {
+    void redeployedTableDoesNotReturnCachedResults() {
         deploy(10);
         assertThat(size(20)).isEqualTo("LARGE");
         assertThat(size(5)).isEqualTo("SMALL");
@@ -55,7 +55,7 @@ class CamundaDecisionsTest {
             delimiter = '|',
             value = {"founded < today() | false", "until > now () | false", "until > \"today\" | true", "know(1) | true"
             })
-    void a_table_that_asks_for_the_day_is_asked_each_time(String words, boolean timeless) {
+    void expressionsThatCallTodayOrNowAreNotCacheable(String words, boolean timeless) {
         assertThat(CamundaDecisions.isTimeless(words)).isEqualTo(timeless);
     }
 

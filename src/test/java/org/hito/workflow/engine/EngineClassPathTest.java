@@ -32,7 +32,7 @@ class EngineClassPathTest {
                 "org.python.util.PythonInterpreter",
                 "org.jruby.Ruby"
             })
-    void isNotThere(String type) {
+    void excludedEngineModulesAndScriptEnginesAreNotOnTheClassPath(String type) {
         assertThat(ClassUtils.isPresent(type, null)).isFalse();
     }
 

@@ -15,7 +15,7 @@ class EngineHistoryLevelTest {
     JdbcClient jdbc;
 
     @Test
-    void stepsAreKeptAndTasksAreLeftToTheTaskList() {
+    void engineStoresActivityHistoryButNoTaskHistoryOrIdentityLinks() {
         assertThat(rows("act_hi_actinst")).isPositive();
         assertThat(rows("act_hi_procinst")).isPositive();
         assertThat(rows("act_hi_taskinst")).isZero();

@@ -31,7 +31,7 @@ class EngineSettingsTest {
     MovableClock clock;
 
     @Test
-    void runsWithFewTablesAndDoors() {
+    void engineRunsWithUnusedAndUnsafeFeaturesDisabled() {
         var settings = (ProcessEngineConfigurationImpl) engine.getProcessEngineConfiguration();
         assertThat(settings.getHistoryLevel().getName()).isEqualTo("steps");
         assertThat(settings.isAuthorizationEnabled()).isFalse();

@@ -44,7 +44,7 @@ class ModelCodeTest {
     private static final Pattern BEAN = Pattern.compile("\\$\\{(\\w+)\\.(of|test)\\(execution\\)}");
 
     @Test
-    void hasTheDelegateOfEveryServiceTaskAndNoOther() throws IOException {
+    void everyServiceTaskHasADelegateAndNoDelegateIsUnused() throws IOException {
         Set<String> called = ModelFile.processes().stream()
                 .flatMap(model -> model.nodes().stream())
                 .map(task -> camunda(task, "delegateExpression"))
@@ -59,7 +59,7 @@ class ModelCodeTest {
     }
 
     @Test
-    void hasTheBeanOfEveryDateRowAndConditionAndNoOther() throws IOException {
+    void everyBeanReferencedByAModelExistsAndNoModelBeanIsUnused() throws IOException {
         Set<String> asked = new TreeSet<>(released(BEAN));
         for (ModelFile model : ModelFile.processes()) {
             Matcher bean = BEAN.matcher(Files.readString(model.path()));
@@ -121,7 +121,7 @@ class ModelCodeTest {
 
     @ParameterizedTest
     @MethodSource("forms")
-    void namesTheFormLikeItsFileAndItsRecordLikeItsFields(Path form) throws IOException {
+    void formIdMatchesItsFileNameAndItsRecordMatchesItsFields(Path form) throws IOException {
         JsonNode schema = JsonMapper.shared().readTree(form.toFile());
 
         assertThat(name(form)).endsWith("/" + schema.path("id").asString());

@@ -112,7 +112,7 @@ class ModelContractTest {
 
     @ParameterizedTest
     @MethodSource("processes")
-    void saysForWhichEngineItIsAndHowLongHistoryIsKept(ModelFile model) {
+    void declaresEngineVersionVersionTagAndHistoryTimeToLive(ModelFile model) {
         Element process = process(model);
 
         assertThat(process.getAttribute("isExecutable")).isEqualTo("true");
@@ -205,7 +205,7 @@ class ModelContractTest {
     }
 
     @Test
-    void tellsWhoDoesAUserTaskWithWhichFormAndWhatFor() {
+    void everyUserTaskHasCandidateGroupsAFormAndDocumentation() {
         assertThat(inAllProcesses("userTask")).isNotEmpty().allSatisfy(task -> {
             String id = task.getAttribute("id");
             String form = REWORK_STEP.equals(id) ? "${stepForm}" : kebab(id.substring("UserTask_".length()));
@@ -218,7 +218,7 @@ class ModelContractTest {
 
     @ParameterizedTest
     @MethodSource("processesWithGateways")
-    void asksAtEveryGatewayAndHasADefaultAnswer(ModelFile model) {
+    void everyExclusiveGatewayIsLabelledWithAQuestionAndHasADefaultFlow(ModelFile model) {
         assertThat(model.elements("exclusiveGateway")).isNotEmpty().allSatisfy(gateway -> {
             String id = gateway.getAttribute("id");
             List<Element> answers = leaving(model, id);
@@ -243,7 +243,7 @@ class ModelContractTest {
 
     @ParameterizedTest
     @MethodSource("processes")
-    void leavesNoNodeWithoutWayInOrOut(ModelFile model) {
+    void everyNodeHasItsIncomingAndOutgoingFlows(ModelFile model) {
         assertThat(model.nodes())
                 .filteredOn(node -> !node.getLocalName().equals("subProcess"))
                 .isNotEmpty()
@@ -284,7 +284,7 @@ class ModelContractTest {
     }
 
     @Test
-    void waitsForMessagesNamedByWhatHasHappened() {
+    void messageNamesHaveAModulePrefixAndAPastTenseVerb() {
         assertThat(inAllProcesses("message")).isNotEmpty().allSatisfy(message -> {
             assertThat(message.getAttribute("name")).matches("[a-z]+\\.[a-z-]*[a-z]+(ed|wn|ld)");
             assertThat(packageOf(message.getAttribute("name").split("\\.")[0])).isDirectory();

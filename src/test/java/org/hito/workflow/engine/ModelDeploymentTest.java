@@ -52,7 +52,7 @@ class ModelDeploymentTest {
     }
 
     @Test
-    void aFormOutsideTheSubsetStopsItNamingFileFieldAndReason() throws Exception {
+    void unsupportedFormComponentStopsDeploymentAndNamesFileAndType() throws Exception {
         SortedMap<String, byte[]> models = ShippedModels.files();
         models.put(
                 "forms/creation/broken.form",

@@ -35,7 +35,7 @@ class ModelLanguageTest {
     }
 
     @Test
-    void saysEveryReasonOfADecisionInBothLanguages() throws IOException {
+    void everyDecisionReasonHasATextInBothLanguages() throws IOException {
         Set<String> reasons = ModelFile.decisions().stream()
                 .flatMap(model -> model.elements("outputEntry").stream()
                         .filter(entry -> entry.getAttribute("id").endsWith("_Reason"))

@@ -52,7 +52,7 @@ class RegionModelsIT extends ReleaseTestBase {
     SearchableMessageSource texts;
 
     @Test
-    void survivesThreeNewJarsAndWorkUnderWayKeepsItsModel() {
+    void regionalModelsSurviveUpgradesAndRunningInstancesKeepTheirVersion() {
         SortedMap<String, byte[]> standard = ShippedModels.files();
         deployment.start(REGION.toString(), standard);
         CreationScene.Stage stage = creation.registered();
@@ -79,7 +79,7 @@ class RegionModelsIT extends ReleaseTestBase {
     }
 
     @Test
-    void speaksEnglishWhereItGivesSomeAndNeverThatOfAnotherText() {
+    void usesRegionalEnglishAndDropsTheStandardEnglishOfChangedTexts() {
         deployment.start(REGION.toString(), ShippedModels.files());
 
         assertThat(english("phase-strategy.UserTask_MeasureWater")).isEqualTo("Measure the water");
@@ -112,7 +112,7 @@ class RegionModelsIT extends ReleaseTestBase {
             creation/phase-structuring.bpmn | sourceRef="UserTask_AssessInstitutions" targetRef="UserTask_SecureResources" | sourceRef="UserTask_AssessInstitutions" targetRef="UserTask_DesignOrganisation" | Funding must be secured
             creation/initiative-lifecycle.bpmn | sourceRef="CallActivity_Strategy" targetRef="CallActivity_ApproveStrategy" | sourceRef="CallActivity_Strategy" targetRef="CallActivity_Structuring" | CallActivity_Strategy: Call Activity “II. Desarrollo estratégico”: Every phase needs the approval
             """)
-    void eachFaultNamesFileElementAndMend(String file, String was, String is, String told, @TempDir Path folder)
+    void invalidRegionalModelStopsStartupAndItsFaultNamesFileAndCause(String file, String was, String is, String told, @TempDir Path folder)
             throws IOException {
         SortedMap<String, byte[]> standard = ShippedModels.files();
         String name = "bpmn/" + file;
@@ -130,14 +130,14 @@ class RegionModelsIT extends ReleaseTestBase {
     }
 
     @Test
-    void whatComesWithHitoKeepsItsOwnRules() {
+    void shippedModelsPassTheRegionalModelChecks() {
         SortedMap<String, byte[]> standard = ShippedModels.files();
 
         assertThat(new RegionModels(standard, standard).faults()).isEmpty();
     }
 
     @Test
-    void theCommandSaysTheSameBeforeAStart(@TempDir Path folder) throws IOException {
+    void checkCommandReportsTheFaultsOfAModelFolder(@TempDir Path folder) throws IOException {
         assertThat(said(REGION)).contains("all of them can be used");
 
         Path form = Files.createDirectories(folder.resolve("forms/creation")).resolve("write-narrative.form");

@@ -37,7 +37,7 @@ class ReleaseAtStartIT extends ReleaseTestBase {
     Deployments deployments;
 
     @Test
-    void theLaterChangeWins(@TempDir Path folder) throws IOException {
+    void laterOfFolderChangeAndBrowserReleaseIsActive(@TempDir Path folder) throws IOException {
         Files.createDirectories(folder.resolve(MODEL).getParent());
         Files.writeString(folder.resolve(MODEL), renamed("En la carpeta"));
         deployment.start(folder.toString(), ShippedModels.files());
@@ -56,7 +56,7 @@ class ReleaseAtStartIT extends ReleaseTestBase {
     }
 
     @Test
-    void noneAppliesOnceEachTimeItIsSet() {
+    void settingNoneRestoresTheStandardModelsOnceEachTimeItIsSet() {
         deployment.start("none", ShippedModels.files());
         ModelRelease active = activate(Map.of(MODEL, renamed("Apostar")));
 

@@ -46,7 +46,7 @@ class UtcTimestampsTest {
     }
 
     @Test
-    void aDeadlineWrittenInBogotaStaysWhereItWas() throws SQLException {
+    void migrationKeepsTheInstantOfADeadlineWrittenInBogota() throws SQLException {
         write(BOGOTA, "old", MADE);
         assertThat(due("old")).as("as it was written").isEqualTo("2027-07-08T23:59:59");
 
@@ -56,7 +56,7 @@ class UtcTimestampsTest {
     }
 
     @Test
-    void summerTimeIsThatOfTheDeadlineAndNotOfTheDayItWasWritten() throws SQLException {
+    void migrationUsesTheDaylightSavingOffsetAtTheDeadline() throws SQLException {
         write(MADRID, "winter", MADE);
 
         migrate(LIKELY);
@@ -65,7 +65,7 @@ class UtcTimestampsTest {
     }
 
     @Test
-    void afterAMoveEachRowIsReadInTheZoneItWasWrittenIn() throws SQLException {
+    void migrationConvertsEachRowFromTheZoneItWasWrittenIn() throws SQLException {
         write(BOGOTA, "before", MADE);
         write(ZoneOffset.UTC, "after", MADE.plusSeconds(86_400));
 
@@ -76,7 +76,7 @@ class UtcTimestampsTest {
     }
 
     @Test
-    void aZoneThatNobodyNamedFollowsFromTheTasksAlone() throws SQLException {
+    void migrationInfersAnUnlistedTimeZoneFromTheTasks() throws SQLException {
         write(ZoneId.of("Asia/Kathmandu"), "far", MADE);
 
         migrate(List.of(ZoneOffset.UTC));

@@ -24,14 +24,14 @@ class WalkedFlowsTest {
     }
 
     @Test
-    void nothing_was_taken_from_where_a_token_still_stands_or_never_was() {
+    void flowIsNotTakenIfItsSourceIsStillActiveOrWasNeverEntered() {
         ProcessNode node = node(Map.of("Idea", visits(1, null), "Gateway", visits(2, 2)));
         assertThat(node.went("Idea", "Gateway")).isFalse();
         assertThat(node.went("Elsewhere", "Gateway")).isFalse();
     }
 
     @Test
-    void of_a_gateway_each_passing_took_the_way_that_was_entered_next() {
+    void eachPassOfAGatewayTakesTheFlowWhoseTargetWasEnteredNext() {
         List<String> ways = List.of("Justify", "Submit");
         ProcessNode gaps = ordered("Check", "Gateway", "Justify", "Submit");
         assertThat(gaps.chose("Gateway", ways, "Justify")).isTrue();

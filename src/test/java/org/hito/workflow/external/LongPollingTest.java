@@ -14,7 +14,7 @@ class LongPollingTest {
             List.of(List.<String>of(), List.of("task")).iterator();
 
     @Test
-    void returnsWhatArrivesLater() {
+    void returnsAResultThatArrivesDuringTheWait() {
         assertThat(polling.await(Duration.ofHours(1), results::next)).containsExactly("task");
     }
 

@@ -25,7 +25,7 @@ class HistoryComparisonTest {
     }
 
     @Test
-    void aChangedValueNamesTheEntryThatHoldsIt() {
+    void mismatchNamesTheAuditEntryWithTheLoggedValue() {
         assertThat(compare(List.of(START, END), step(Map.of("started", MONDAY, "ended", MONDAY, "type", "b"))))
                 .extracting(
                         HistoryMismatch::field,

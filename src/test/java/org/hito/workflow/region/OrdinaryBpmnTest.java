@@ -60,7 +60,7 @@ class OrdinaryBpmnTest {
     }
 
     @Test
-    void a_manual_task_with_data_is_accepted_with_a_notice() {
+    void manualTaskWithDataIsAcceptedWithAWarning() {
         ManualTask visit = phase.add(ManualTask.class);
         phase.insert(phase.after(STEP), visit);
         phase.insert(phase.after(STEP), phase.add(IntermediateThrowEvent.class));
@@ -75,7 +75,7 @@ class OrdinaryBpmnTest {
     }
 
     @Test
-    void a_rejection_names_the_element_as_the_modeler_does_and_offers_a_way() {
+    void errorNamesTheElementAsTheModelerDoesAndSuggestsAFix() {
         Task task = phase.add(Task.class);
         task.setName("Visitar\nla zona");
         phase.insert(phase.after(STEP), task);
@@ -229,7 +229,7 @@ class OrdinaryBpmnTest {
     }
 
     @Test
-    void skipping_a_step_of_the_verdict_gets_a_notice_but_doing_it_in_parallel_does_not() {
+    void skippingAVerdictStepIsAWarningButRunningItInParallelIsNot() {
         Redrawing model = new Redrawing("creation/phase-mobilisation");
         UserTask assessment = model.node("UserTask_AssessEnvironment");
         ParallelGateway split = model.add(ParallelGateway.class);
@@ -247,7 +247,7 @@ class OrdinaryBpmnTest {
     }
 
     @Test
-    void a_timer_that_opens_a_side_task_gets_a_notice() {
+    void timerThatOpensASideTaskIsAWarning() {
         UserTask side = phase.step("side");
         phase.connect(phase.timerOn(phase.node(STEP), false), side);
         phase.connect(side, phase.add(EndEvent.class));

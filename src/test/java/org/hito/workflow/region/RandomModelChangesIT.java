@@ -134,7 +134,7 @@ class RandomModelChangesIT extends ReleaseTestBase {
 
     @ParameterizedTest
     @MethodSource("communities")
-    void work_runs_as_drawn_through_migrations_returns_and_going_back(int seed) {
+    void instancesFollowTheirModelsThroughMigrationsReworkAndRollbacks(int seed) {
         Random random = new Random(new SplittableRandom(seed).split().nextLong());
         List<UUID> choice = new ArrayList<>(List.of(releases.active().id()));
         for (int release = 1; release <= RELEASES; release++) {

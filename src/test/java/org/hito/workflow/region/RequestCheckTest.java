@@ -100,7 +100,7 @@ class RequestCheckTest {
     }
 
     @Test
-    void only_a_request_asks_the_council_this_way() {
+    void onlyARequestMayCallTheRequestVoteOrHaveStarterGroups() {
         Redrawing phase = new Redrawing("creation/phase-strategy");
         phase.insert(phase.after("UserTask_MapCluster"), phase.call("request-vote"));
         phase.process().setCamundaCandidateStarterGroups("director");
@@ -111,7 +111,7 @@ class RequestCheckTest {
     }
 
     @Test
-    void no_standard_process_counts_as_the_chambers_own() {
+    void listOfStandardProcessesMatchesTheShippedModels() {
         assertThat(ShippedModels.files().keySet())
                 .filteredOn(it -> it.endsWith(".bpmn"))
                 .map(ModelFiles::id)
@@ -134,7 +134,7 @@ class RequestCheckTest {
     }
 
     @Test
-    void the_english_of_a_step_goes_when_an_upload_removes_the_step() {
+    void uploadThatRemovesAStepRemovesItsEnglishText() {
         Redrawing replacement = Redrawing.blank("requests/trip");
         UserTask review = request.step("review");
         Map<String, byte[]> own = request.files();

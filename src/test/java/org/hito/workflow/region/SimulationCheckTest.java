@@ -148,7 +148,7 @@ class SimulationCheckTest {
     }
 
     @Test
-    void what_the_engine_cannot_deploy_is_an_error() {
+    void modelThatTheEngineCannotDeployIsAnError() {
         phase.insert(phase.after(STEP), phase.add(IntermediateCatchEvent.class));
 
         assertThat(keys(phase)).containsExactly("engine");
@@ -220,7 +220,7 @@ class SimulationCheckTest {
         "creation/initiative-lifecycle, Gateway_StrategyResolution, EndEvent_StrategyRejected, wait-after-end",
         "council/council-approval, ServiceTask_OpenRound, Gateway_Choosing, process-not-extensible"
     })
-    void nothing_waits_where_the_records_have_moved_on(String path, String source, String target, String problem) {
+    void timerIsRejectedBeforeEntryAfterSubmissionOrEndAndInACouncilVote(String path, String source, String target, String problem) {
         Redrawing model = new Redrawing(path);
         model.insert(model.flow(source, target), model.timer(IntermediateCatchEvent.class));
 

@@ -61,7 +61,7 @@ class StepChecksTest {
     }
 
     @Test
-    void aBorrowedNotificationIsOnlyANotice() {
+    void reusingANotificationDelegateAsAReminderIsOnlyAWarning() {
         assertThat(faults(new ChangedProcess(PHASE).reminder(TASK, "P1D", "notifyDelayDelegate", "")))
                 .isEqualTo("NOTICE use-standard-reminder");
         assertThat(faults(new ChangedProcess("project/project-stage")

@@ -102,7 +102,7 @@ class ChamberStepsIT extends ReleaseTestBase {
     }
 
     @Test
-    void administratorsAndAuditorsCannotHoldSteps() {
+    void administratorsAndAuditorsAreNotOfferedAsAssignees() {
         UUID auditor = creation.person("auditor", "AUDITOR");
 
         assertThat(assignees.people().stream().flatMap(it -> assignees.person(it.value()).stream()))
@@ -261,7 +261,7 @@ class ChamberStepsIT extends ReleaseTestBase {
     }
 
     @Test
-    void aCycleRemindsTheHoldersAsOftenAsItSays() {
+    void timerCycleSendsOneReminderPerRepetition() {
         Stage stage = start(new ChangedProcess(PHASE).reminder(FIRST, "R3/P1W", "remindDelegate", ""));
         assertThat(fireTimers(stage, "Timer")).containsExactly(7L, 14L, 21L);
         assertThat(creation.trail(stage))
@@ -275,7 +275,7 @@ class ChamberStepsIT extends ReleaseTestBase {
     }
 
     @Test
-    void aReminderGoesToItsRecipientsInstead() {
+    void reminderWithExplicitRecipientsGoesOnlyToThem() {
         createGroup(lawyer);
         fireTimers(start(new ChangedProcess(PHASE).reminder(FIRST, "P2D", "remindDelegate", key)), "Timer");
         assertThat(events.stream(ReminderSent.class).map(ReminderSent::recipients))
@@ -283,7 +283,7 @@ class ChamberStepsIT extends ReleaseTestBase {
     }
 
     @Test
-    void borrowedNotificationsRemindWithoutAFalseEntry() {
+    void reusedNotificationDelegatesLogAReminderAndNoDelay() {
         Map<String, String> files = new TreeMap<>(new ChangedProcess(PHASE)
                 .replace("timeDate", "timeDuration")
                 .replace("${plannedDate.of(execution)}", "P2D")

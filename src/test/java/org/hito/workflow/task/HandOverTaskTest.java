@@ -66,7 +66,7 @@ class HandOverTaskTest extends ReleaseTestBase {
     }
 
     @Test
-    void nobodyOutsideTheAudienceGivesOrGetsIt() {
+    void usersOutsideTheAudienceCannotHandOverOrReceiveATask() {
         UUID secretary = creation.member(stage, "SECRETARY");
         UUID stranger = creation.registered().director();
 

@@ -25,7 +25,7 @@ class MentionsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"@Ana revise", "ventas@jgil", "@Josefina", "José Gil", "@"})
-    void anythingElseMentionsNobody(String text) {
+    void partialNamesEmailAddressesAndPlainTextMentionNobody(String text) {
         assertThat(Mentions.in(text, TEAM)).isEmpty();
     }
 }

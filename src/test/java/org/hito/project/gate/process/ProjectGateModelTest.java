@@ -70,7 +70,7 @@ class ProjectGateModelTest {
     }
 
     @Test
-    void hearsTheAdvisersBeforeTheDirectorDecides() {
+    void consultsTheAdvisersBeforeTheDirectorDecides() {
         decider = "ADVISED";
         ProcessInstance gate = reached();
         assertThat(gate).isWaitingAtExactly("CallActivity_ConsultAdvisers");
@@ -81,7 +81,7 @@ class ProjectGateModelTest {
     }
 
     @Test
-    void adoptsWhatTheCouncilHasResolved() {
+    void adoptsTheCouncilsResolutionWithoutADirectorTask() {
         decider = "COUNCIL";
         ProcessInstance gate = reached();
         assertThat(gate).isWaitingAtExactly("CallActivity_ApproveProject");
@@ -92,7 +92,7 @@ class ProjectGateModelTest {
     }
 
     @Test
-    void asksNobodyToGoOnWhereSomethingIsMissing() {
+    void unmetMandatoryCriteriaSkipTheCouncilAndOpenTheUnmetCriteriaTask() {
         mustMet = false;
         decider = "COUNCIL";
         ProcessInstance gate = reached();
@@ -116,7 +116,7 @@ class ProjectGateModelTest {
     }
 
     @Test
-    void comesBackToTheGateWhenTheDayHasPassed() {
+    void returnsToTheGateWhenTheHoldExpires() {
         ProcessInstance gate = reached();
         decide(gate, "HOLD");
         assertThat(job("BoundaryEvent_HoldOver", gate)).hasDueDate(Date.from(Instant.parse("2030-09-01T04:59:59Z")));
@@ -127,7 +127,7 @@ class ProjectGateModelTest {
     }
 
     @Test
-    void isLookedAtAgainWhenTheMoneyStopsAndWhenItMovesAgain() {
+    void reassessesTheGateWhenFundsAreFrozenOrUnfrozen() {
         ProcessInstance gate = reached();
 
         tell("project.money-stopped");

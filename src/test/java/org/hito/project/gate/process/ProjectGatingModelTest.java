@@ -58,7 +58,7 @@ class ProjectGatingModelTest {
     }
 
     @Test
-    void tellsEachStageItsProjectItsInitiativeAndItsGate() {
+    void passesProjectInitiativeAndGateToTheStageProcess() {
         ProcessInstance project = proposedAndAt("Formulation");
 
         assertThat(calledProcessInstance("project-stage", project))

@@ -76,7 +76,7 @@ class ProjectStageModelTest {
     }
 
     @Test
-    void hasTheDirectorAnswerWhatWasFlaggedFirst() {
+    void directorAnswersScopeFlagsBeforeTheGate() {
         flagged = true;
         ProcessInstance stage = started("SCREEN_PROJECT");
         works(stage, "ScreenProject");

@@ -21,7 +21,7 @@ class PublicInitiativeSliceTest {
     private final PublicCommunity community = new PublicCommunity(null, null, null, null, going, ended);
 
     @Test
-    void pages_show_each_initiative_once_and_those_that_ended_last() {
+    void paginationListsEachInitiativeOnceWithEndedOnesLast() {
         PublicInitiativeSlice first = PublicInitiativeSlice.of(community, null, 2);
         PublicInitiativeSlice second = PublicInitiativeSlice.of(community, first.next(), 2);
 
@@ -36,7 +36,7 @@ class PublicInitiativeSliceTest {
     }
 
     @Test
-    void the_list_begins_anew_where_a_page_was_withdrawn() {
+    void unknownCursorRestartsTheList() {
         assertThat(PublicInitiativeSlice.of(community, UUID.randomUUID(), 5))
                 .isEqualTo(new PublicInitiativeSlice(going, ended, null));
     }

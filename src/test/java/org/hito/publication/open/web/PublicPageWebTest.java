@@ -100,7 +100,7 @@ class PublicPageWebTest {
     }
 
     @Test
-    void what_is_returned_leaves_the_version_before_it_public() throws Exception {
+    void previousVersionStaysPublicWhenANewVersionIsReturned() throws Exception {
         Stage stage = scene.registered();
         UUID chair = scene.chair(stage);
         String open = "/public/initiatives/" + stage.initiative();
@@ -121,7 +121,7 @@ class PublicPageWebTest {
     }
 
     @Test
-    void programs_read_the_same_as_people_with_a_digest_that_fits() throws Exception {
+    void publicJsonMatchesItsSchemaAndThePageDigest() throws Exception {
         Stage stage = scene.registered();
         published(stage, TEXT);
 
@@ -138,7 +138,7 @@ class PublicPageWebTest {
     }
 
     @Test
-    void the_page_goes_with_its_initiative_and_strangers_read_no_draft() throws Exception {
+    void closingTheInitiativeRemovesItsPageAndOutsidersCannotListVersions() throws Exception {
         Stage stage = scene.registered();
         published(stage, TEXT);
         String versions = "/api/initiatives/" + stage.initiative() + "/publications";
@@ -155,7 +155,7 @@ class PublicPageWebTest {
     }
 
     @Test
-    void an_initiative_that_was_closed_in_order_leaves_its_last_page() throws Exception {
+    void woundUpInitiativeKeepsItsLastPagePublic() throws Exception {
         Stage stage = scene.registered();
         published(stage, TEXT);
         assertThat(JsonPath.<List<String>>read(

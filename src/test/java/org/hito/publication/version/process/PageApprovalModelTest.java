@@ -36,7 +36,7 @@ class PageApprovalModelTest {
     }
 
     @Test
-    void endsWithoutAPublicPageWhereItIsReturned() {
+    void endsWithoutPublishingWhenThePageIsReturned() {
         ProcessInstance page = submitted();
 
         complete(task(page), withVariables("outcome", "RETURN"));
@@ -45,7 +45,7 @@ class PageApprovalModelTest {
     }
 
     @Test
-    void asksNobodyAnyMoreOnceItIsTakenBack() {
+    void endsWhenTheVersionIsWithdrawn() {
         ProcessInstance page = submitted();
 
         runtimeService()

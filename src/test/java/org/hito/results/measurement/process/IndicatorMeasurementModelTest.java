@@ -36,7 +36,7 @@ class IndicatorMeasurementModelTest {
     }
 
     @Test
-    void stopsAskingOnceItWasMeasuredOnItsPage() {
+    void endsWhenTheIndicatorIsMeasuredOutsideTheTask() {
         ProcessInstance late = late();
 
         runtimeService()
