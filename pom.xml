@@ -57,7 +57,7 @@
     <keycloak.version>26.4.0</keycloak.version>
     <exec-maven-plugin.version>3.6.4</exec-maven-plugin.version>
     <checksum-maven-plugin.version>1.11</checksum-maven-plugin.version>
-    <!-- the profiles at the end of this file choose another one -->
+    <!-- the profiles at the end of this file override it on other platforms -->
     <postgres.platform>linux-amd64</postgres.platform>
 
     <!-- Test JVMs, each with a PostgreSQL server of its own -->
@@ -137,7 +137,7 @@
       <artifactId>spring-boot-starter-actuator</artifactId>
       <exclusions>
         <exclusion>
-          <!-- its automatic meters and observations cost a tenth of a request and of the start -->
+          <!-- its automatic meters and observations cost a tenth of the request time and of the startup time -->
           <groupId>org.springframework.boot</groupId>
           <artifactId>spring-boot-starter-micrometer-metrics</artifactId>
         </exclusion>
@@ -255,7 +255,7 @@
       <artifactId>spring-boot-starter-mail</artifactId>
     </dependency>
     <dependency>
-      <!-- the mail starter brings it at run time; the codes of a server's answers are in its exceptions -->
+      <!-- the mail starter has it only at run time; Hito reads the SMTP reply codes from its exceptions -->
       <groupId>org.eclipse.angus</groupId>
       <artifactId>angus-mail</artifactId>
     </dependency>
@@ -408,7 +408,7 @@
       <version>0.6.8</version>
       <scope>test</scope>
       <exclusions>
-        <!-- for entries in JSON -->
+        <!-- needed only for calendars in JSON (jCal) -->
         <exclusion>
           <groupId>com.fasterxml.jackson.core</groupId>
           <artifactId>*</artifactId>
@@ -457,7 +457,7 @@
       <testResource>
         <directory>src/test/resources</directory>
         <excludes>
-          <!-- read in place -->
+          <!-- tests read these from the source folder -->
           <exclude>released/**</exclude>
         </excludes>
       </testResource>
@@ -492,7 +492,7 @@
         <artifactId>spring-boot-maven-plugin</artifactId>
         <configuration>
           <mainClass>org.hito.HitoApplication</mainClass>
-          <!-- run stops at the first compiler, for which the JVM sets little room aside -->
+          <!-- spring-boot:run uses only the C1 compiler, for which the default code cache is small -->
           <jvmArguments>-XX:ReservedCodeCacheSize=128m</jvmArguments>
         </configuration>
       </plugin>
@@ -614,7 +614,7 @@
             </configuration>
           </execution>
           <execution>
-            <!-- the previous major version of PostgreSQL, whose data OlderServerIT upgrades -->
+            <!-- the previous major version of PostgreSQL, whose data PostgresUpgradeIT upgrades -->
             <id>older-server</id>
             <phase>pre-integration-test</phase>
             <goals>
@@ -749,7 +749,7 @@
         <argLine/>
       </properties>
       <dependencies>
-        <!-- what Hito is measured beside; nothing of it is on any other class path -->
+        <!-- the baseline that the benchmarks compare Hito with; only this profile has it on the class path -->
         <dependency>
           <groupId>org.camunda.bpm</groupId>
           <artifactId>camunda-engine-rest-core-jakarta</artifactId>

@@ -1,14 +1,14 @@
 #!/bin/sh
-# Starts Hito as `java -jar hito.jar` does, in a fifth less time: the jar is unpacked once after each update, and the first run that
-# ends keeps its classes as Java needs them. Options for Java come in HITO_JAVA; what is made ready lies in HITO_READY.
+# Starts Hito like `java -jar hito.jar`, in about 20 % less time. The jar is extracted once after each update, and the first run
+# writes a class data sharing (CDS) archive when it exits. HITO_JAVA has the JVM options. HITO_READY is the folder for these files.
 set -u
 jar=${HITO_JAR:-$(dirname "$0")/hito.jar}
 ready=${HITO_READY:-ready}
 java=${JAVA_HOME:+$JAVA_HOME/bin/}java
-# each thread that asks for memory keeps a store of its own: with two for all of them Hito stays smaller
+# glibc gives threads separate malloc arenas; a limit of two reduces memory use
 export MALLOC_ARENA_MAX="${MALLOC_ARENA_MAX:-2}"
 
-# another jar or another Java needs other files
+# the extracted files and the archive are rebuilt when the jar, the Java version or the JVM options change
 made_of=$(cksum < "$jar"; "$java" -version 2>&1; echo "${HITO_JAVA:-}")
 if [ "$(cat "$ready/made-of" 2> /dev/null)" != "$made_of" ]; then
   rm -rf "$ready"

@@ -1,8 +1,8 @@
-# Settings of Hito. Every one can be given on the command line (--name=value), in the environment or in ./config/application.yaml.
+# Default settings. Override any of them on the command line (--name=value), in the environment or in ./config/application.yaml.
 hito:
   data-dir: ./data
   zone: America/Bogota
-  # addresses of the proxies in front of Hito; what others say about who asks, and by which address, is not believed
+  # addresses of trusted reverse proxies; forwarded headers from any other address are ignored
   proxies: 127.0.0.0/8, ::1/128
   community: Comunidad Cluster
   mail:
@@ -17,7 +17,7 @@ spring:
   datasource:
     hikari:
       maximum-pool-size: 8
-      # many ask at once, and each of them wants an answer at once: helpers for one take the cores from the others
+      # no parallel query workers: they would take CPU cores from the many short concurrent queries
       connection-init-sql: SET max_parallel_workers_per_gather = 0
       data-source-properties:
         reWriteBatchedInserts: true
@@ -28,15 +28,15 @@ spring:
   flyway:
     out-of-order: true
   thymeleaf:
-    # what a page asks most is compiled once it was asked often
+    # compiles template expressions that are evaluated often
     enable-spring-el-compiler: true
     servlet:
-      # a page that fails half way is an error page, not half a page with 200
+      # buffers the output, so that a rendering failure gives an error page instead of half a page with status 200
       produce-partial-output-while-processing: false
   jackson:
     datatype:
       enum:
-        # constants have names; their place in a list is nobody's interface
+        # the REST API accepts enum constants by name only, not by ordinal
         fail-on-numbers-for-enums: true
   servlet:
     multipart:
@@ -47,7 +47,7 @@ spring:
       include-stacktrace: never
       include-message: never
     resources:
-      # all that is sent as it is lies below /assets; asked for everywhere, each link of a page costs a search through every jar
+      # static files are served only from /assets; with the default mapping, each link on a page would search every jar
       add-mappings: false
   lifecycle:
     timeout-per-shutdown-phase: 20s
@@ -58,11 +58,11 @@ server:
   tomcat:
     remoteip:
       internal-proxies: ${hito.proxies}
-    # a proxy that speaks HTTP/1.1 need not say where the browser is; to an older one Tomcat answers with a whole address
+    # relative redirects do not depend on the proxy forwarding the public host; HTTP/1.0 requests still get an absolute URL
     use-relative-redirects: true
-    # who sends too much still reads why: beyond this the connection ends in the middle of the body
+    # an oversized upload is read up to this size, so that the client receives the error; beyond it the connection is closed
     max-swallow-size: 64MB
-    # a form page with files sends each field, and a marker for many, as a part of its own
+    # a multipart form sends each field as a separate part, and many fields add a hidden marker
     max-part-count: 8000
     max-parameter-count: 10000
     max-part-header-size: 2KB
@@ -81,7 +81,7 @@ management:
         include: health
   health:
     mail:
-      # a mail server that is away is told on its page and changes nothing else
+      # a mail server outage is shown on the mail page and does not affect the health status
       enabled: false
   endpoint:
     health:
@@ -92,7 +92,7 @@ management:
         readiness:
           include: readinessState,db,engine
 
-# The rest of the engine's settings is code: org.hito.workflow.engine.EngineSettings
+# The other engine settings are in org.hito.workflow.engine.EngineSettings
 camunda:
   bpm:
     auto-deployment-enabled: false
@@ -137,26 +137,26 @@ springdoc:
 
 logging:
   pattern:
-    # when, in the zone of the community; how bad; who was asking, - where nobody was
+    # time in the community's zone, level, username ("-" if there is none), message
     console: "%d{yyyy-MM-dd HH:mm:ssXXX, ${hito.zone}} %-5level %X{person:--} %msg%n%wEx"
   level:
     root: WARN
     org.hito: INFO
-    # failures at start are said in one sentence by org.hito.platform.startup
+    # org.hito.platform.startup reports a startup failure in one sentence
     org.springframework.boot.diagnostics.LoggingFailureAnalysisReporter: "OFF"
     org.springframework.boot.web.server.servlet.context.AnnotationConfigServletWebServerApplicationContext: ERROR
     org.springframework.boot.tomcat.servlet.DeferredServletContainerInitializers: "OFF"
-    # a path that does not exist is no news: whoever asks for it is told
+    # an unknown path needs no log entry: the client gets a 404
     org.springframework.web.servlet.PageNotFound: ERROR
     # the starter names an auto-configuration that Spring Boot 4 has moved
     org.springframework.core.annotation.MergedAnnotation: ERROR
     io.zonky: "OFF"
-    # a database that is away is told by org.hito.platform.database, once
+    # org.hito.platform.database logs a database outage, once
     com.zaxxer.hikari: ERROR
-    # Noto Emoji has variants of one emoji that nothing here prints
+    # warns about emoji variants in Noto Emoji that Hito never prints
     org.apache.fontbox.ttf: ERROR
     org.springdoc: ERROR
-    # says on every start that migrations may come out of order
+    # warns on every start that migrations may run out of order
     org.flywaydb.core.internal.command.DbMigrate: ERROR
     # keep_past makes PostgreSQL report each object that already exists
     org.flywaydb.core.internal.sqlscript.DefaultSqlScriptExecutor: ERROR

@@ -11,60 +11,80 @@ import java.util.*;
 import java.util.stream.Stream;
 
 /**
- * Checks this folder without Hito. In it: java Verify.java
- * Ends with 0 if everything fits, or with 1 and the first thing that does not. README.txt tells the format and what it proves.
- * Checkpoints that you know from elsewhere may follow the command: files that you kept, a folder of them, or hashes, as signed
- * minutes print them.
- * Of one that says nothing of what is here it says so, and ends with 2.
+ * Verifies the proof in the current folder, without a Hito server. Run: java Verify.java
+ * README.txt describes the format and what it proves.
+ *
+ * Optional arguments are checkpoints from an independent source: checkpoint files, a folder of them, or hashes as
+ * printed in signed minutes.
+ *
+ * Exit codes:
+ *   0  Everything matches.
+ *   1  Something does not match or cannot be read. The first problem is printed.
+ *   2  The proof is consistent, but an argument could not be compared with it: the checkpoint is not in the proof, or
+ *      signs none of its entries.
+ *
+ * A "stream" is one history of the audit log. A "place" identifies an entry by its stream and its sequence number,
+ * separated by a space.
  */
 class Verify {
 
-    static Path HERE = Path.of(""); // a sample has a folder for each decision, which is checked like the whole
-    static final Map<String, String> HASHES = new TreeMap<>(); // of every file here but three
-    static final Map<String, byte[]> KEYS = new TreeMap<>(); // public keys of the checkpoints, by their SHA-256
-    static final Map<String, Set<String>> CHECKPOINTS = new LinkedHashMap<>(); // by hash: each "stream number" that it names
-    static final Set<String> MET = new HashSet<>(); // those of them that are here
-    static final Map<String, String> SIGNED = new TreeMap<>(); // "stream number": hash of that entry, as a checkpoint has it
-    static final Map<String, String> FORGED = new TreeMap<>(); // "stream number": when it was found that Hito had not written that entry
-    static final Set<String> MENDED = new HashSet<>(); // those that are gone since
-    static final Map<String, String> WRITERS = new TreeMap<>(); // copies of Hito by public key: since when, and their first entry that was met
-    static final Map<String, String> ERASED = new TreeMap<>(); // "stream number value": what stands in its place, until an entry says so
-    static final Map<String, List<Map<String, String>>> RECORDS = new TreeMap<>(); // "stream number": what that entry must say
+    /** The folder being verified. A sample has one subfolder per decision, which is verified in the same way. */
+    static Path HERE = Path.of("");
+    /** File name -> SHA-256, for every file except files.txt, files.sig and Verify.java. */
+    static final Map<String, String> HASHES = new TreeMap<>();
+    /** The public keys of the checkpoints, by their SHA-256. */
+    static final Map<String, byte[]> KEYS = new TreeMap<>();
+    /** Checkpoint hash -> the places that it signs. */
+    static final Map<String, Set<String>> CHECKPOINTS = new LinkedHashMap<>();
+    /** The signed places whose entries are in this proof. */
+    static final Set<String> COMPARED = new HashSet<>();
+    /** Place -> the hash of that entry according to a checkpoint. */
+    static final Map<String, String> SIGNED = new TreeMap<>();
+    /** Place -> the time of an alarm that Hito did not write that entry. */
+    static final Map<String, String> FORGED = new TreeMap<>();
+    /** The alarms that have been resolved, each as its place followed by its time. */
+    static final Set<String> RESOLVED = new HashSet<>();
+    /** Public key of a Hito instance that writes entries -> when it was first seen, and at which entry. */
+    static final Map<String, String> WRITERS = new TreeMap<>();
+    /** Place and name of an erased value -> its replacement. Removed when a later entry confirms the erasure. */
+    static final Map<String, String> ERASED = new TreeMap<>();
+    /** Place -> the records that must match that entry. */
+    static final Map<String, List<Map<String, String>>> RECORDS = new TreeMap<>();
 
     public static void main(String[] known) throws Exception {
         try {
-            Set<String> here = folder();
-            Map<String, Set<String>> asked = new LinkedHashMap<>();
-            for (String one : known) asked.put(one, kept(one));
+            Set<String> included = folder();
+            Map<String, Set<String>> arguments = new LinkedHashMap<>();
+            for (String one : known) arguments.put(one, knownHashes(one));
             long entries = entries();
             Set<String> all = new TreeSet<>(HASHES.keySet());
             for (String name : all) {
                 if (!name.matches("[0-9]+/files.txt")) continue;
                 HERE = Path.of(name).getParent();
                 HASHES.clear();
-                here.addAll(folder());
+                included.addAll(folder());
                 entries += entries();
             }
             System.out.println("Todo coincide / Everything fits: " + all.size() + " archivos/files, " + entries + " asientos/entries");
             System.out.println("Compare con lo que conoce de otra parte / Compare with what you know from elsewhere:");
-            for (String hash : here) System.out.println("  punto de control/checkpoint " + hash);
+            for (String hash : included) System.out.println("  punto de control/checkpoint " + hash);
             for (String key : KEYS.keySet()) System.out.println("  clave/key " + key);
             for (var one : WRITERS.entrySet()) System.out.println("  escribe/writes " + hex(sha256(Base64.getDecoder().decode(one.getKey())))
                     + " desde/since " + one.getValue());
-            boolean told = true;
-            for (var one : asked.entrySet()) {
+            boolean allCompared = true;
+            for (var one : arguments.entrySet()) {
                 Set<String> places = new HashSet<>();
                 for (String hash : one.getValue()) places.addAll(CHECKPOINTS.getOrDefault(hash, Set.of()));
-                boolean compared = !Collections.disjoint(places, MET);
+                boolean compared = !Collections.disjoint(places, COMPARED);
                 System.out.println((compared ? "Coincide / Fits: "
                         : places.isEmpty() ? "NO SE SABE, no es una falta: esta prueba no trae ese punto de control."
                         + " Pida su archivo / CANNOT TELL, which is no fault: not in this proof. Ask for its file: "
                         : "NO SE SABE, no es una falta: no nombra ninguno de estos asientos. Indique la carpeta con todos los que"
                         + " guarda / CANNOT TELL, which is no fault: it names none of these entries. Give the folder with all that you keep: ")
                         + one.getKey());
-                told &= compared;
+                allCompared &= compared;
             }
-            if (!told) System.exit(2);
+            if (!allCompared) System.exit(2);
         } catch (Wrong wrong) {
             System.out.println("MAL / WRONG: " + wrong.getMessage());
             System.exit(1);
@@ -74,7 +94,10 @@ class Verify {
         }
     }
 
-    /** Its files are those of its list, and one of its checkpoints has the key that signed it. Answers their hashes. */
+    /**
+     * Verifies the file list, the checkpoints, and that the key of a checkpoint signed the list. Returns the hashes of the
+     * folder's checkpoints.
+     */
     static Set<String> folder() throws Exception {
         files();
         Set<String> checkpoints = new LinkedHashSet<>();
@@ -87,7 +110,7 @@ class Verify {
         return checkpoints;
     }
 
-    /** What lies here is what files.txt lists, byte by byte. */
+    /** Verifies that the folder contains exactly the files listed in files.txt, each with the listed SHA-256. */
     static void files() throws Exception {
         try (Stream<Path> all = Files.walk(HERE)) {
             for (Path file : (Iterable<Path>) all.filter(Files::isRegularFile)::iterator) {
@@ -106,8 +129,11 @@ class Verify {
         for (String name : HASHES.keySet()) must(listed.contains(name), "Sobra en files.txt", "Not in files.txt", name);
     }
 
-    /** Hashes of the checkpoints that are meant: of one file, of all in a folder, or what was typed. */
-    static Set<String> kept(String known) throws Exception {
+    /**
+     * Returns the checkpoint hashes for one command-line argument: a checkpoint file, a folder of them, or a hash. Files are
+     * verified and loaded, so the entries are also compared with them.
+     */
+    static Set<String> knownHashes(String known) throws Exception {
         Set<String> hashes = new HashSet<>();
         if (!Files.isDirectory(Path.of(known))) return Set.of(Files.exists(Path.of(known)) ? checkpoint(known) : known);
         try (Stream<Path> all = Files.list(Path.of(known))) {
@@ -116,7 +142,10 @@ class Verify {
         return hashes;
     }
 
-    /** It is signed by its key, and names the last entry of some streams at its time. Answers its hash. */
+    /**
+     * Verifies a checkpoint's signature with the public key in its file, and loads its alarms, its signers and its heads (the
+     * last entry of each listed stream at that time). Returns the checkpoint's hash.
+     */
     static String checkpoint(String name) throws Exception {
         Map<String, String> file = fields(Files.readString(HERE.resolve(name)));
         String statement = text(file.get("statement"));
@@ -134,17 +163,21 @@ class Verify {
         }
         for (Map<String, String> alarm : list(fields(statement).get("alarms"))) {
             String place = text(alarm.get("stream")) + " " + alarm.get("seq");
-            if (alarm.containsKey("mended")) MENDED.add(place + alarm.get("at"));
+            if (alarm.containsKey("mended")) RESOLVED.add(place + alarm.get("at"));
             else if (text(alarm.get("flaw")).equals("NOT_SIGNED")) FORGED.put(place, alarm.get("at"));
         }
-        for (Map<String, String> copy : list(fields(statement).get("signers")))
-            WRITERS.put(text(copy.get("publicKey")), text(copy.get("at")) + ", " + text(copy.get("stream")) + " " + copy.get("seq"));
+        for (Map<String, String> signer : list(fields(statement).get("signers")))
+            WRITERS.put(text(signer.get("publicKey")), text(signer.get("at")) + ", " + text(signer.get("stream")) + " " + signer.get("seq"));
         String hash = hex(sha256(bytes(statement)));
         CHECKPOINTS.put(hash, places);
         return hash;
     }
 
-    /** Each follows from the one before by its hash, up to one that a checkpoint names, and says what the records say. */
+    /**
+     * Verifies the hash chain of each stream. The chain must match every checkpoint that names one of its entries, and a
+     * checkpoint must sign its last entry. Also verifies the entries' values and compares the records with their entries.
+     * Returns the number of entries.
+     */
     static long entries() throws Exception {
         if (HASHES.containsKey("records.jsonl")) for (String line : Files.readAllLines(HERE.resolve("records.jsonl"))) {
             Map<String, String> record = fields(line);
@@ -162,10 +195,10 @@ class Verify {
                     Map<String, String> leaf = fields(entry.get("leaf"));
                     place = text(leaf.get("stream")) + " " + ++number;
                     must(leaf.get("seq").equals("" + number), "Falta un asiento", "An entry is missing", place);
-                    must(!FORGED.containsKey(place) || MENDED.contains(place + FORGED.get(place)),
+                    must(!FORGED.containsKey(place) || RESOLVED.contains(place + FORGED.get(place)),
                             "Este asiento no es de Hito", "Hito did not write this entry", place);
                     hash = sha256(hash, bytes(entry.get("leaf")));
-                    if (SIGNED.containsKey(place)) MET.add(place);
+                    if (SIGNED.containsKey(place)) COMPARED.add(place);
                     must(SIGNED.getOrDefault(place, hex(hash)).equals(hex(hash)), "Historia reescrita hasta", "History rewritten up to", place);
                     if (entry.containsKey("data")) values(leaf, text(entry.get("salt")).split(" "), entry.get("data"), place);
                     for (Map<String, String> record : RECORDS.getOrDefault(place, List.of())) compare(record, line, place);
@@ -179,7 +212,12 @@ class Verify {
         return entries;
     }
 
-    /** They have a salt each, or one for all in entries of before. Of an erased one the hash is left, and a later entry tells what stands there. */
+    /**
+     * Verifies an entry's values against the hash in its leaf.
+     * Each value has its own salt; older entries have one salt for all.
+     * An erased value has its 32-byte hash in place of its salt (in older entries, the salt is empty). A later
+     * "audit.value-erased" entry must confirm the value that replaced it.
+     */
     static void values(Map<String, String> leaf, String[] salts, String data, String place) throws Exception {
         Map<String, String> values = fields(data);
         MessageDigest all = MessageDigest.getInstance("SHA-256");
@@ -189,30 +227,30 @@ class Verify {
             if (salt.length == 32) ERASED.put(place + " " + value.getKey(), value.getValue());
             all.update(salt.length == 32 ? salt : sha256(salt, bytes(value.getKey() + ":" + value.getValue())));
         }
-        boolean apart = leaf.containsKey("values");
-        String hash = hex(apart ? all.digest() : sha256(HexFormat.of().parseHex(salts[0]), bytes(data)));
-        boolean fits = hash.equals(text(leaf.get(apart ? "values" : "commitment")));
-        if (!fits && salts[0].isEmpty()) ERASED.put(place + " ", data);
-        else must(fits, "El asiento ya no es el mismo", "The entry was changed", place);
+        boolean saltPerValue = leaf.containsKey("values");
+        String hash = hex(saltPerValue ? all.digest() : sha256(HexFormat.of().parseHex(salts[0]), bytes(data)));
+        boolean valid = hash.equals(text(leaf.get(saltPerValue ? "values" : "commitment")));
+        if (!valid && salts[0].isEmpty()) ERASED.put(place + " ", data);
+        else must(valid, "El asiento ya no es el mismo", "The entry was changed", place);
         if (text(leaf.get("event")).equals("audit.value-erased")) {
             String of = text(leaf.get("stream")) + " " + values.get("entry") + " ";
             ERASED.remove(of, values.get("values"));
-            for (var now : fields(values.get("values")).entrySet()) ERASED.remove(of + now.getKey(), now.getValue());
+            for (var replacement : fields(values.get("values")).entrySet()) ERASED.remove(of + replacement.getKey(), replacement.getValue());
         }
     }
 
-    /** The value of a record, or the hash of its file, stands at a place in its entry. */
+    /** Verifies that a record's value, or the SHA-256 of its file, equals the value at the path "at" in its entry. */
     static void compare(Map<String, String> record, String entry, String place) {
         String file = record.containsKey("file") ? text(record.get("file")) : null;
         must(file == null || HASHES.containsKey(file), "Falta lo sellado", "What was sealed is missing", record + " | " + place);
         String value = file == null ? record.get("value") : '"' + HASHES.get(file) + '"';
-        String says = entry;
-        for (String step : text(record.get("at")).split("/")) says = fields(says).getOrDefault(step, "null");
-        must(says.equals(value), "El registro no dice lo que dice la historia", "The record differs from the trail",
-                record + " | " + place + ": " + says);
+        String logged = entry;
+        for (String step : text(record.get("at")).split("/")) logged = fields(logged).getOrDefault(step, "null");
+        must(logged.equals(value), "El registro no dice lo que dice la historia", "The record differs from the trail",
+                record + " | " + place + ": " + logged);
     }
 
-    /** Members of a JSON object by name, or of a list by their number from 0 on, each as it is written. */
+    /** Splits a JSON object into its members by name, or a JSON array by index from 0. The values remain raw JSON. */
     static Map<String, String> fields(String json) {
         Map<String, String> fields = new LinkedHashMap<>();
         String name = null;
@@ -234,14 +272,14 @@ class Verify {
         return fields;
     }
 
-    /** Objects of a JSON list of flat ones; none where it is not there. */
+    /** Parses a JSON array of flat objects. Returns an empty list for null. */
     static List<Map<String, String>> list(String json) {
         List<Map<String, String>> all = new ArrayList<>();
         if (json != null && json.length() > 2) for (String one : json.substring(1).split("(?<=}),")) all.add(fields(one));
         return all;
     }
 
-    /** What a JSON text says. */
+    /** Decodes a JSON string literal: removes the quotes and resolves the escapes. */
     static String text(String json) {
         StringBuilder text = new StringBuilder();
         for (int i = 1; i < json.length() - 1; i++) {
@@ -290,8 +328,8 @@ class Verify {
         return HexFormat.of().formatHex(bytes);
     }
 
-    static void must(boolean holds, String spanish, String english, String what) {
-        if (!holds) throw new Wrong(spanish + " / " + english + ": " + what + ("" + HERE).replaceFirst("(.+)", " ($1)"));
+    static void must(boolean condition, String spanish, String english, String what) {
+        if (!condition) throw new Wrong(spanish + " / " + english + ": " + what + ("" + HERE).replaceFirst("(.+)", " ($1)"));
     }
 
     static class Wrong extends RuntimeException {
