@@ -43,7 +43,8 @@ class UnknownStateTest {
         "initiative, status, id, IN_CREATION",
         "initiative_milestone, status, initiative, PENDING"
     })
-    void unknownStoredStateStillRendersPagesAndRejectsCommandsWithAMessage(String table, String column, String key, String was) {
+    void unknownStoredStateStillRendersPagesAndRejectsCommandsWithAMessage(
+            String table, String column, String key, String was) {
         Stage stage = scene.registered();
         UUID id = stage.initiative();
         String change = "UPDATE %s SET %s = '%%s' WHERE %s = '%s' AND %2$s = '%%s'".formatted(table, column, key, id);

@@ -19,7 +19,8 @@ class FullDiskTest {
     private final AtomicLong free = new AtomicLong(DataSize.ofGigabytes(5).toBytes());
 
     @Test
-    void restartsTheStoppedDatabaseWhenDiskSpaceIsFreeAgain(@TempDir Path folder, CapturedOutput output) throws Exception {
+    void restartsTheStoppedDatabaseWhenDiskSpaceIsFreeAgain(@TempDir Path folder, CapturedOutput output)
+            throws Exception {
         try (EmbeddedDatabase database = EmbeddedDatabase.open(folder)) {
             DatabaseWatchdog watch =
                     new DatabaseWatchdog(new DiskSpace(folder, DataSize.ofGigabytes(1), free::get), database);

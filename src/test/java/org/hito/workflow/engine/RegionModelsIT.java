@@ -112,8 +112,8 @@ class RegionModelsIT extends ReleaseTestBase {
             creation/phase-structuring.bpmn | sourceRef="UserTask_AssessInstitutions" targetRef="UserTask_SecureResources" | sourceRef="UserTask_AssessInstitutions" targetRef="UserTask_DesignOrganisation" | Funding must be secured
             creation/initiative-lifecycle.bpmn | sourceRef="CallActivity_Strategy" targetRef="CallActivity_ApproveStrategy" | sourceRef="CallActivity_Strategy" targetRef="CallActivity_Structuring" | CallActivity_Strategy: Call Activity “II. Desarrollo estratégico”: Every phase needs the approval
             """)
-    void invalidRegionalModelStopsStartupAndItsFaultNamesFileAndCause(String file, String was, String is, String told, @TempDir Path folder)
-            throws IOException {
+    void invalidRegionalModelStopsStartupAndItsFaultNamesFileAndCause(
+            String file, String was, String is, String told, @TempDir Path folder) throws IOException {
         SortedMap<String, byte[]> standard = ShippedModels.files();
         String name = "bpmn/" + file;
         String model = new String(standard.get(name), StandardCharsets.UTF_8);

@@ -220,7 +220,8 @@ class SimulationCheckTest {
         "creation/initiative-lifecycle, Gateway_StrategyResolution, EndEvent_StrategyRejected, wait-after-end",
         "council/council-approval, ServiceTask_OpenRound, Gateway_Choosing, process-not-extensible"
     })
-    void timerIsRejectedBeforeEntryAfterSubmissionOrEndAndInACouncilVote(String path, String source, String target, String problem) {
+    void timerIsRejectedBeforeEntryAfterSubmissionOrEndAndInACouncilVote(
+            String path, String source, String target, String problem) {
         Redrawing model = new Redrawing(path);
         model.insert(model.flow(source, target), model.timer(IntermediateCatchEvent.class));
 
