@@ -202,10 +202,12 @@ class TaskTable {
                 .list();
     }
 
+    /** Looks up the process per task: for a past date, PostgreSQL would otherwise read all processes. */
     Set<String> runningPast(String element, Collection<String> businessKeys) {
         return jdbc.sql(
                         """
-                        SELECT t.business_key FROM inbox_task t JOIN engine_process p ON p.id = t.process_instance
+                        SELECT t.business_key FROM inbox_task t
+                        JOIN LATERAL (SELECT state FROM engine_process WHERE id = t.process_instance OFFSET 0) p ON true
                         WHERE t.business_key = ANY (?) AND t.element = ? AND p.state IN ('ACTIVE', 'SUSPENDED')
                         GROUP BY t.business_key HAVING bool_or(t.state = 'DONE') AND NOT bool_or(t.state = 'OPEN')
                         """)
