@@ -359,6 +359,8 @@ class NotificationRulesTest {
         Council council = scene.council(1);
         UUID administrator = scene.person("administrator", "ADMINISTRATOR");
         UUID initiative = scene.begun(council);
+        rounds.run();
+        door.gone.clear();
         String task = jdbc.queryForObject(
                 """
                 UPDATE inbox_task SET due = '2027-02-09T23:59:59-05:00' WHERE id = (
@@ -367,8 +369,6 @@ class NotificationRulesTest {
                 String.class,
                 initiative);
         jdbc.update("UPDATE inbox_task SET assignee = ? WHERE id = ?", council.professional(), task);
-        rounds.run();
-        door.gone.clear();
 
         goRoundTwice(WEDNESDAY);
         assertThat(door.to(council.director())).isEmpty();

@@ -83,7 +83,7 @@ class AdviserFirmsTest {
     @Test
     void onlyAnEnrolledFirmCanGetASeat() {
         Stage stage = scene.registered();
-        tell(stage, "Conductores del Valle S.A.S.", ActorKind.FIRM);
+        tell(stage, "Aisladores del Valle S.A.S.", ActorKind.FIRM);
         tell(stage, "Universidad del Valle", ActorKind.ACADEMIA);
         UUID admin = scene.person("admin", "ADMINISTRATOR");
         UUID body = council(admin, stage);
@@ -111,8 +111,8 @@ class AdviserFirmsTest {
         }
         assertThat(bodies.seats(body)).isEmpty();
         assertThat(scene.as(admin, () -> firms.firmsWithoutSeat(bodies.get(body), List.of())))
-                .containsExactly("Conductores del Valle S.A.S.");
-        seat(admin, body, "CONDUCTORES DEL VALLE SAS");
+                .containsExactly("Aisladores del Valle S.A.S.");
+        seat(admin, body, "AISLADORES DEL VALLE SAS");
         assertThat(scene.as(admin, () -> firms.firmsWithoutSeat(bodies.get(body), bodies.seats(body))))
                 .isEmpty();
         tell(stage, "Empresa de otra región", ActorKind.FIRM);

@@ -67,6 +67,7 @@ class OwnFirmTest {
     private Stage stage;
     private String firm;
     private String person;
+    private String mail;
     private String contact;
 
     @BeforeEach
@@ -74,6 +75,7 @@ class OwnFirmTest {
         stage = scene.registered();
         firm = firm("Telares " + UUID.randomUUID());
         person = "Rosa " + UUID.randomUUID();
+        mail = "rosa-" + UUID.randomUUID() + "@ejemplo.org";
         contact = contact("SERVICES");
     }
 
@@ -90,9 +92,9 @@ class OwnFirmTest {
                         stage.director(),
                         post("/api/actors/" + firm + "/contacts"),
                         """
-                        {"data":{"name":"%s","mail":"rosa@ejemplo.org","purpose":"%s","obtained":"IN_WRITING","consentedOn":"2026-01-15","consented":true}}
+                        {"data":{"name":"%s","mail":"%s","purpose":"%s","obtained":"IN_WRITING","consentedOn":"2026-01-15","consented":true}}
                         """
-                                .formatted(person, purpose)),
+                                .formatted(person, mail, purpose)),
                 "$.id");
     }
 
@@ -239,8 +241,8 @@ class OwnFirmTest {
         send(409, stage.director(), post("/api/contacts/" + contact + "/invitation"), null);
         send(200, stage.director(), post("/api/contacts/" + contact + "/erase"), null);
 
-        assertThat(jdbc.sql("SELECT count(*) FROM person WHERE display_name = ? OR email = 'rosa@ejemplo.org'")
-                        .param(person)
+        assertThat(jdbc.sql("SELECT count(*) FROM person WHERE display_name = ? OR email = ?")
+                        .params(person, mail)
                         .query(Integer.class)
                         .single())
                 .isZero();
