@@ -29,6 +29,7 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 final class SlowestPage {
 
     private static final double AT_ONCE = Duration.ofMillis(100).toNanos();
+    private static final double CLEARLY_SLOW = Duration.ofSeconds(1).toNanos();
     private static final int WARM = 8;
     private static final int TURNS = 7;
     private static final int NAMED = 8;
@@ -75,11 +76,16 @@ final class SlowestPage {
         for (String name : READERS) {
             readers.put(name, new Person(large, name));
             pages.addAll(found(name, readers.get(name), ways));
+            System.out.printf("Slowest page: crawled as %s, %d pages so far%n", name, pages.size());
         }
         Map<String, Double> took = new HashMap<>();
         for (Page page : new LinkedHashSet<>(pages)) {
             if (!ON_DEMAND.contains(page.path())) {
-                took.merge(page.name(), median(readers.get(page.reader()), page.path()), Math::max);
+                double median = median(readers.get(page.reader()), page.path());
+                took.merge(page.name(), median, Math::max);
+                if (median > AT_ONCE) {
+                    System.out.printf("Slowest page: %s takes %s%n", page.name(), Row.millis(median));
+                }
             }
         }
         long late = took.values().stream().filter(it -> it > AT_ONCE).count();
@@ -117,10 +123,11 @@ final class SlowestPage {
         return pages;
     }
 
-    /** A page that takes less than half of {@link #AT_ONCE} at a first glance is not among the slowest. */
+    /** Three requests are enough for a page that is clearly fast or clearly slow. The others are warmed up first. */
     private static double median(Person reader, String path) throws Exception {
         List<Turns.Work> opening = List.of(() -> reader.open(path));
         double glance = Turns.medians(0, GLANCES, opening)[0];
-        return glance < AT_ONCE / 2 ? glance : Turns.medians(WARM, TURNS, opening)[0];
+        boolean clear = glance < AT_ONCE / 2 || glance > CLEARLY_SLOW;
+        return clear ? glance : Turns.medians(WARM, TURNS, opening)[0];
     }
 }
