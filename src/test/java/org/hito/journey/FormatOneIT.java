@@ -14,7 +14,7 @@ import org.camunda.bpm.engine.RuntimeService;
 import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.FieldSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
@@ -25,6 +25,8 @@ class FormatOneIT extends ReleasedData {
 
     private static final String COMMIT = "a10608f";
     private static final String WRITTEN = "2026-12-18T17:00:00Z";
+    private static final List<String> TASKS_OUTSIDE_THE_PHASES =
+            List.of("decide-enrolment", "declare-primary-identity", "verify-condition");
 
     @Autowired
     ManagementService management;
@@ -95,12 +97,18 @@ class FormatOneIT extends ReleasedData {
         assertThat(Depth.sample(operating, 1)).isNotEmpty().allSatisfy(id -> {
             people.work(
                     id,
-                    it -> !it.path("project").isObject(),
+                    FormatOneIT::belongsToTheYear,
                     () -> people.years(id).get(0).path("status").asString().equals("APPROVED"));
             anActionEndsLaterJustAsShownBefore(
                     "/api/initiatives/" + id + "/years/2026/actions/",
                     people.years(id).get(0).path("actions").get(0));
         });
+    }
+
+    /** Other tests complete the tasks of projects and those outside the phases. */
+    private static boolean belongsToTheYear(JsonNode task) {
+        String definition = task.path("definition").asString();
+        return !task.path("project").isObject() && !TASKS_OUTSIDE_THE_PHASES.contains(definition);
     }
 
     private void anActionEndsLaterJustAsShownBefore(String actions, JsonNode action) {
@@ -133,7 +141,7 @@ class FormatOneIT extends ReleasedData {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"decide-enrolment", "declare-primary-identity", "verify-condition"})
+    @FieldSource("TASKS_OUTSIDE_THE_PHASES")
     void openTasksOutsideThePhasesCanBeCompletedAfterTheUpgrade(String definition) {
         String person = definition.equals("verify-condition") ? "chair" : "director";
         Predicate<JsonNode> asked = it -> it.path("definition").asString().equals(definition);
