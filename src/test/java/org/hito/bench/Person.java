@@ -71,9 +71,17 @@ final class Person {
         return open;
     }
 
-    /** Empty if the response is not a page, or this person may not open it. */
+    /**
+     * Empty if the response is not a page, or this person may not open it. A page that takes longer than {@link #PATIENCE}
+     * has no text, so that a crawl lists it and goes on.
+     */
     Optional<String> page(String path) throws IOException, InterruptedException {
-        HttpResponse<String> answer = client.send(request(path).build(), BodyHandlers.ofString());
+        HttpResponse<String> answer;
+        try {
+            answer = client.send(request(path).build(), BodyHandlers.ofString());
+        } catch (HttpTimeoutException tooLong) {
+            return Optional.of("");
+        }
         boolean page = answer.statusCode() == 200
                 && answer.headers().firstValue("Content-Type").orElse("").startsWith("text/html");
         return page ? Optional.of(answer.body()) : Optional.empty();

@@ -29,11 +29,10 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 final class SlowestPage {
 
     private static final double AT_ONCE = Duration.ofMillis(100).toNanos();
-    private static final double CLEARLY_SLOW = Duration.ofSeconds(1).toNanos();
-    private static final int WARM = 8;
+    private static final double VERY_SLOW = Duration.ofSeconds(3).toNanos();
+    private static final Duration PER_PAGE = Duration.ofSeconds(1);
     private static final int TURNS = 7;
     private static final int NAMED = 8;
-    private static final int GLANCES = 3;
     private static final List<String> READERS =
             List.of("director", "auditor", "chair", "secretary", "council1", "professional", "advisor1", "admin");
 
@@ -81,10 +80,10 @@ final class SlowestPage {
         Map<String, Double> took = new HashMap<>();
         for (Page page : new LinkedHashSet<>(pages)) {
             if (!ON_DEMAND.contains(page.path())) {
-                double median = median(readers.get(page.reader()), page.path());
-                took.merge(page.name(), median, Math::max);
-                if (median > AT_ONCE) {
-                    System.out.printf("Slowest page: %s takes %s%n", page.name(), Row.millis(median));
+                double time = time(readers.get(page.reader()), page.path());
+                took.merge(page.name(), time, Math::max);
+                if (time > AT_ONCE) {
+                    System.out.printf("Slowest page: %s takes %s%n", page.name(), Row.millis(time));
                 }
             }
         }
@@ -123,11 +122,10 @@ final class SlowestPage {
         return pages;
     }
 
-    /** Three requests are enough for a page that is clearly fast or clearly slow. The others are warmed up first. */
-    private static double median(Person reader, String path) throws Exception {
-        List<Turns.Work> opening = List.of(() -> reader.open(path));
-        double glance = Turns.medians(0, GLANCES, opening)[0];
-        boolean clear = glance < AT_ONCE / 2 || glance > CLEARLY_SLOW;
-        return clear ? glance : Turns.medians(WARM, TURNS, opening)[0];
+    /** The crawl has opened the page before. One more request is enough if it is fast or very slow; otherwise the median counts. */
+    private static double time(Person reader, String path) throws Exception {
+        double once = reader.open(path);
+        boolean clear = once <= AT_ONCE || once > VERY_SLOW;
+        return clear ? once : Turns.medians(0, TURNS, PER_PAGE, List.of(() -> reader.open(path)))[0];
     }
 }
