@@ -29,18 +29,23 @@ final class DeclaredDependencies {
     }
 
     static boolean allow(String fromPackage, String toPackage) {
-        if (!fromPackage.startsWith(ROOT) || !toPackage.startsWith(ROOT)) {
+        if (!(fromPackage + ".").startsWith(ROOT) || !toPackage.startsWith(ROOT)) {
             return true;
         }
-        String from = module(fromPackage);
         String to = module(toPackage);
+        boolean exposed = toPackage.equals(ROOT + to) || declaration(to).type() == ApplicationModule.Type.OPEN;
+        if (!fromPackage.startsWith(ROOT)) {
+            // the application's root package declares no dependencies, and may use the interfaces of all modules
+            return exposed || !interfaceNames(toPackage).isEmpty();
+        }
+        String from = module(fromPackage);
         if (from.equals(to)) {
             return true;
         }
         List<String> allowed = Arrays.stream(declaration(from).allowedDependencies())
                 .map(it -> it.replace(" ", ""))
                 .toList();
-        if (toPackage.equals(ROOT + to) || declaration(to).type() == ApplicationModule.Type.OPEN) {
+        if (exposed) {
             return allowed.contains(to);
         }
         return interfaceNames(toPackage).stream().anyMatch(name -> allowed.contains(to + "::" + name));

@@ -57,6 +57,12 @@ class ModuleRulesTest {
                 .isEqualTo(allowed);
     }
 
+    @ParameterizedTest
+    @CsvSource({"audit, true", "admin.backup, true", "platform.web, true", "identity.provider.web, false"})
+    void theRootPackageUsesOnlyTheInterfacesOfModules(String to, boolean allowed) {
+        assertThat(DeclaredDependencies.allow("org.hito", "org.hito." + to)).isEqualTo(allowed);
+    }
+
     /** Spring Modulith's own check of the same rules takes minutes on this many classes. */
     @Test
     @EnabledIf("org.hito.testing.Depth#isThorough")
