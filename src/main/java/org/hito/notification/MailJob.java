@@ -21,7 +21,7 @@ import org.springframework.stereotype.Component;
 class MailJob {
 
     private static final Logger LOG = LoggerFactory.getLogger(MailJob.class);
-    private static final Duration SLOW = Duration.ofMinutes(1);
+    private static final Duration TIMED_WORK_INTERVAL = Duration.ofMinutes(1);
 
     private final OutboxProcessor outboxProcessor;
     private final NotificationKinds notificationKinds;
@@ -29,9 +29,9 @@ class MailJob {
     private final MailDispatcher mailDispatcher;
     private final MailCleanup mailCleanup;
     private final NotificationSettings settings;
-    private final boolean somewhere;
+    private final boolean hasTransport;
     private final Clock clock;
-    private Instant slowAgain = Instant.EPOCH;
+    private Instant nextTimedWork = Instant.EPOCH;
 
     MailJob(
             OutboxProcessor outboxProcessor,
@@ -48,7 +48,7 @@ class MailJob {
         this.mailDispatcher = mailDispatcher;
         this.mailCleanup = mailCleanup;
         this.settings = settings;
-        this.somewhere = transport.getIfAvailable() != null;
+        this.hasTransport = transport.getIfAvailable() != null;
         this.clock = clock;
     }
 
@@ -57,23 +57,24 @@ class MailJob {
             initialDelayString = "${hito.mail.every:5s}",
             fixedDelayString = "${hito.mail.every:5s}",
             scheduler = Scheduling.FREQUENT)
-    void roundIfEnabled() {
-        if (!somewhere || !settings.scheduled()) {
+    void runIfEnabled() {
+        if (!hasTransport || !settings.scheduled()) {
             return;
         }
         try {
+            Instant now = clock.instant();
+            if (!now.isBefore(nextTimedWork)) {
+                nextTimedWork = now.plus(TIMED_WORK_INTERVAL);
+                runTimedWork();
+            }
             run();
         } catch (RuntimeException e) {
             LOG.error("A round of mail failed: {}", MailErrorText.cause(e));
         }
     }
 
+    /** Turns the events in the outbox into mails, and sends the mails that are due. */
     void run() {
-        Instant now = clock.instant();
-        if (!now.isBefore(slowAgain)) {
-            slowAgain = now.plus(SLOW);
-            runTimedWork();
-        }
         outboxProcessor.processAll();
         mailDispatcher.sendDue();
     }
