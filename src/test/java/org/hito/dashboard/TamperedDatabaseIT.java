@@ -41,7 +41,8 @@ import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.DemoTest;
 import org.hito.testing.Depth;
-import org.junit.jupiter.api.MethodOrderer.MethodName;
+import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -59,8 +60,14 @@ import org.springframework.test.web.servlet.MockMvc;
  * whole database, run only in the thorough build.
  */
 @DemoTest
-@TestMethodOrder(MethodName.class)
+@TestMethodOrder(OrderAnnotation.class)
 class TamperedDatabaseIT {
+
+    /** For the tests of untouched data. The tests without an order undo their changes. */
+    private static final int FIRST = 0;
+
+    /** For the tests that leave alarms or damage behind. */
+    private static final int LAST = Order.DEFAULT;
 
     private static final String ROUND =
             """
@@ -101,7 +108,8 @@ class TamperedDatabaseIT {
     As as;
 
     @Test
-    void a_an_untouched_community_is_quiet() throws Exception {
+    @Order(FIRST)
+    void untouchedDataRaisesNoAlarm() throws Exception {
         checkpoints.make();
         assertThat(records.compare()).isEmpty();
         earlier.check(Duration.ofSeconds(Depth.of(0, 3)));
@@ -115,7 +123,8 @@ class TamperedDatabaseIT {
     }
 
     @Test
-    void a_an_untouched_initiative_passes_its_own_check() throws Exception {
+    @Order(FIRST)
+    void untouchedInitiativePassesItsOwnCheck() throws Exception {
         String ids = asOwner(List.of(), "SELECT string_agg(id::text, ' ') FROM initiative");
         for (String id : Depth.sample(List.of(ids.split(" ")), 3)) {
             assertThat(page("auditor", "/initiatives/" + id + "/history/verification"))
@@ -125,7 +134,7 @@ class TamperedDatabaseIT {
     }
 
     @Test
-    void a_deleted_process_tree_and_a_step_without_a_process_are_named_by_the_check_of_everything() throws Exception {
+    void fullCheckReportsADeletedProcessAndAForgedStep() throws Exception {
         String diagram = asOwner(
                 List.of(
                         "CREATE TABLE lost_process AS SELECT * FROM act_hi_procinst WHERE root_proc_inst_id_ ="
@@ -156,7 +165,7 @@ class TamperedDatabaseIT {
     }
 
     @Test
-    void a_changed_project_is_marked_in_its_closing_report() throws Exception {
+    void changedProjectIsMarkedInItsClosingReport() throws Exception {
         String closed = "(SELECT min(id::text)::uuid FROM project WHERE status = 'CLOSED')";
         String project = asOwner(List.of(), "SELECT '/projects/' || " + closed);
         assertThat(printed(project + "/report.pdf")).doesNotContain("Advertencia:");
@@ -178,7 +187,7 @@ class TamperedDatabaseIT {
     }
 
     @Test
-    void a_value_that_was_taken_out_of_the_trail_is_named_without_this_server(@TempDir Path folder) throws Exception {
+    void deletedAuditValueIsReportedOnlineAndOffline(@TempDir Path folder) throws Exception {
         String initiative = asOwner(
                 List.of(
                         "CREATE TABLE taken AS SELECT * FROM audit_value WHERE seq = 2 AND stream ="
@@ -211,7 +220,7 @@ class TamperedDatabaseIT {
     }
 
     @Test
-    void a_lists_of_several_histories_mark_an_entry_that_was_changed() throws Exception {
+    void auditSearchAndRecentActivityMarkAChangedEntry() throws Exception {
         String entry =
                 "(SELECT stream, seq FROM audit_entry WHERE event = 'initiative.milestone-decided' ORDER BY at DESC LIMIT 1)";
         String[] found = asOwner(
@@ -238,8 +247,7 @@ class TamperedDatabaseIT {
     }
 
     @Test
-    void a_signed_minutes_are_refused_when_a_byte_was_changed_and_a_proof_of_them_is_wrong(@TempDir Path folder)
-            throws Exception {
+    void changedSignedMinutesAreRefusedAndFailTheirProof(@TempDir Path folder) throws Exception {
         String flip = "UPDATE council_minutes_file SET content = set_byte(content, 99, 255 - get_byte(content, 99))";
         String[] signed = asOwner(
                         List.of("ALTER TABLE council_minutes_file DISABLE TRIGGER USER", flip),
@@ -267,7 +275,8 @@ class TamperedDatabaseIT {
     }
 
     @Test
-    void b_values_changed_in_their_own_tables_are_named_with_both_values_and_a_link() throws Exception {
+    @Order(LAST + 4)
+    void changedValuesAreReportedWithBothValuesAndALink() throws Exception {
         String round = asOwner(
                 List.of(
                         "UPDATE council_ballot SET vote = 'REJECT' WHERE (round, seat) = (SELECT round, seat FROM council_ballot"
@@ -352,7 +361,8 @@ class TamperedDatabaseIT {
     }
 
     @Test
-    void c_records_that_were_taken_away_or_slipped_in_are_missed() {
+    @Order(LAST + 5)
+    void deletedAndInsertedRecordsAreReported() {
         asOwner(
                 List.of(
                         "DELETE FROM council_ballot WHERE vote = 'APPROVE'",
@@ -365,7 +375,8 @@ class TamperedDatabaseIT {
     }
 
     @Test
-    void d_auditor_and_administrator_see_a_broken_history_on_their_start_pages_for_good() throws Exception {
+    @Order(LAST + 6)
+    void brokenHistoryStaysOnTheHomePagesOfAuditorAndAdministrator() throws Exception {
         String stream = asOwner(
                 List.of("UPDATE audit_stream SET hash = sha256('x') WHERE name ="
                         + " (SELECT min(name) FROM audit_stream WHERE name LIKE 'initiative:%')"),
@@ -386,7 +397,8 @@ class TamperedDatabaseIT {
 
     /** The fake instance has its own key, like a real one, so only people can distinguish them. */
     @Test
-    void a_whoever_makes_up_a_copy_of_hito_is_told_to_those_who_can_ask(@TempDir Path folder) throws Exception {
+    @Order(LAST + 2)
+    void newInstanceIsAnnouncedToAuditorsAndAdministrators(@TempDir Path folder) throws Exception {
         assertThat(page("auditor", "/")).doesNotContain("met-title");
         new SecondInstance(folder, database).write(AuditEntry.of(AuditStream.SYSTEM, "audit.read"));
         checkpoints.make();
@@ -404,8 +416,8 @@ class TamperedDatabaseIT {
     }
 
     @Test
-    void a_whoever_adds_an_entry_with_right_hashes_is_found_out_here_and_offline(@TempDir Path folder)
-            throws Exception {
+    @Order(LAST + 1)
+    void forgedEntryWithValidHashesIsDetectedOnlineAndOffline(@TempDir Path folder) throws Exception {
         checkpoints.make();
         String stream = asOwner(List.of(), "SELECT max(name) FROM audit_stream WHERE name LIKE 'initiative:%'");
         String last =
@@ -458,7 +470,7 @@ class TamperedDatabaseIT {
     }
 
     /** Each line lists a table and column that get an unknown constant, a row condition, and the record's page. */
-    private static final String WORDS =
+    private static final String UNKNOWN_CONSTANTS =
             """
             council_condition | status | true | '/conditions/' || id
             council_ballot | vote | vote IS NOT NULL AND chosen = '[]' | '/rounds/' || round
@@ -484,9 +496,10 @@ class TamperedDatabaseIT {
             END $$""";
 
     @Test
-    void a_word_that_there_is_none_of_is_shown_as_it_stands_and_named() {
+    @Order(LAST + 3)
+    void unknownConstantIsShownAsStoredAndReported() {
         List<String> wrong = new ArrayList<>();
-        for (String line : WORDS.lines().toList()) {
+        for (String line : UNKNOWN_CONSTANTS.lines().toList()) {
             String[] it = line.strip().split(" \\| ");
             String path = asOwner(
                     List.of(
@@ -499,11 +512,11 @@ class TamperedDatabaseIT {
                     "SELECT coalesce(max(page), '/none') FROM was");
             try {
                 String page = page("auditor", path);
-                String told = told(path);
+                String api = apiResponse(path);
                 if (!page.contains("contiene el valor desconocido «FOO»")
                         || !page.contains("En el historial figura")
-                        || !told.contains("FOO")) {
-                    wrong.add(line + " is not told: " + path);
+                        || !api.contains("FOO")) {
+                    wrong.add(line + " is not reported: " + path);
                 }
             } catch (Exception | AssertionError failed) {
                 wrong.add(line + ": " + failed);
@@ -519,7 +532,7 @@ class TamperedDatabaseIT {
         assertThat(records.compare()).isEmpty();
     }
 
-    private String told(String path) throws Exception {
+    private String apiResponse(String path) throws Exception {
         MockHttpServletResponse answer = mvc.perform(get("/api" + path).with(as.person("auditor")))
                 .andReturn()
                 .getResponse();
@@ -570,7 +583,8 @@ class TamperedDatabaseIT {
             results_measurement | value = value + 1 | true | measurement value""";
 
     @Test
-    void e_whatever_people_read_as_a_fact_is_compared() {
+    @Order(LAST + 7)
+    void changeToEachListedFieldIsDetected() {
         Set<Difference> before = new HashSet<>(records.compare());
         List<String[]> facts =
                 FACTS.lines().map(it -> it.strip().split(" \\| ")).toList();
@@ -589,7 +603,7 @@ class TamperedDatabaseIT {
     }
 
     @Test
-    void a_changed_answer_is_told_where_its_dossier_is_voted_on() throws Exception {
+    void changedAnswerIsReportedOnTheVoteOnItsDossier() throws Exception {
         String round = asOwner(
                 List.of(
                         """
@@ -612,9 +626,8 @@ class TamperedDatabaseIT {
         assertThat(page("auditor", "/rounds/" + round)).doesNotContain("Otra cosa");
     }
 
-    /** Must run before the tests that corrupt the current records. */
     @Test
-    void a_what_a_row_said_on_an_earlier_day_is_told_on_the_page_of_that_day() throws Exception {
+    void changedRowVersionIsReportedOnThePageOfItsDate() throws Exception {
         String[] changed = asOwner(
                         List.of(
                                 """
@@ -649,13 +662,14 @@ class TamperedDatabaseIT {
     /** However old the day is, rows that were written today are checked before the rest. */
     @Test
     @EnabledIf("org.hito.testing.Depth#isThorough")
-    void a_what_was_changed_of_a_day_long_ago_is_named_by_the_check_of_everything() throws Exception {
+    void fullCheckReportsAChangeToAnOldRowVersion() throws Exception {
         String[] changed = asOwner(
                         List.of(
                                 """
                                 CREATE TABLE was AS SELECT ctid AS place, *, %s AS day
                                 FROM hito_was.council_round WHERE row_since < row_until - interval '2 days' ORDER BY row_until LIMIT 1"""
                                         .formatted(LAST_DAY),
+                                "ALTER TABLE hito_was.council_round DISABLE TRIGGER USER",
                                 "UPDATE hito_was.council_round SET text = text || '.' WHERE ctid = (SELECT place FROM was)"),
                         "SELECT id || ' ' || day FROM was")
                 .split(" ");
@@ -671,8 +685,7 @@ class TamperedDatabaseIT {
     }
 
     @Test
-    void a_a_form_that_was_changed_is_named_on_its_page_and_by_the_proof_of_a_decision(@TempDir Path folder)
-            throws Exception {
+    void changedFormIsReportedOnItsPageAndInAProof(@TempDir Path folder) throws Exception {
         String change =
                 """
                 UPDATE act_ge_bytearray SET bytes_ = convert_to(replace(convert_from(bytes_, 'UTF8'), '%s', '%s'), 'UTF8')
@@ -733,8 +746,7 @@ class TamperedDatabaseIT {
     /** Changes one of two identical plans: together with its hash, without it, and by deleting it. */
     @Test
     @EnabledIf("org.hito.testing.Depth#isThorough")
-    void a_a_plan_that_the_council_voted_on_and_that_is_another_now_is_named_everywhere(@TempDir Path folder)
-            throws Exception {
+    void changedApprovedPlanIsReportedOnPagesAndInTheProof(@TempDir Path folder) throws Exception {
         String[] paper = asOwner(
                         List.of(
                                 """
@@ -816,7 +828,7 @@ class TamperedDatabaseIT {
     }
 
     @Test
-    void a_a_refusal_that_was_hidden_from_searches_is_named_and_found_again() throws Exception {
+    void entryHiddenFromTheSearchIsReportedAndIndexedAgain() throws Exception {
         mvc.perform(get("/audit").with(as.visitor("director")));
         String refusals = "/audit/search?kind=access&person=director";
         String entry = "/audit/streams/system/"
@@ -847,7 +859,7 @@ class TamperedDatabaseIT {
 
     @Test
     @EnabledIf("org.hito.testing.Depth#isThorough")
-    void a_an_initiative_that_is_said_to_be_closed_is_told_today_and_on_earlier_days() {
+    void falselyClosedInitiativeIsReportedTodayAndInThePast() {
         asOwner(
                 List.of(
                         "CREATE TABLE open AS SELECT id FROM initiative WHERE status = 'IN_CREATION' ORDER BY id LIMIT 1",
@@ -884,7 +896,7 @@ class TamperedDatabaseIT {
 
     /** The row has only part of its closing data or evidence, which Hito never writes. */
     @Test
-    void a_a_condition_of_which_something_was_made_up_is_still_shown() throws Exception {
+    void conditionWithIncompleteForgedDataIsStillShown() throws Exception {
         String open =
                 asOwner(List.of(), "SELECT id FROM council_condition WHERE status = 'OPEN' AND shown IS NULL LIMIT 1");
         asOwner(
@@ -901,7 +913,7 @@ class TamperedDatabaseIT {
     }
 
     @Test
-    void a_page_that_an_auditor_opens_is_compared_at_once() throws Exception {
+    void pageIsComparedWhenAnAuditorOpensIt() throws Exception {
         String condition = asOwner(
                 List.of("UPDATE council_condition SET status = 'LAPSED' WHERE status = 'OPEN'"),
                 "SELECT id FROM council_condition WHERE status = 'LAPSED' AND lapsed_at IS NULL ORDER BY id LIMIT 1");
@@ -918,7 +930,7 @@ class TamperedDatabaseIT {
     }
 
     @Test
-    void a_names_that_were_swapped_are_told_wherever_people_are_named(@TempDir Path folder) throws Exception {
+    void swappedNamesAreReportedWhereThePeopleAppear(@TempDir Path folder) throws Exception {
         String swap =
                 """
                 UPDATE person p SET display_name = o.display_name FROM person o
@@ -930,10 +942,10 @@ class TamperedDatabaseIT {
                         JOIN council_round r ON r.id = b.round JOIN council_item i ON i.id = r.item
                         WHERE p.username = 'council1' AND r.status = 'CLOSED' AND b.vote IS NOT NULL ORDER BY r.id LIMIT 1""")
                 .split(" ");
-        String told = "En el historial figura «Beatriz Ochoa Salazar»; aquí figura «Rodrigo Mejía Londoño»";
-        assertThat(page("auditor", "/people/" + ids[0])).contains(told, "Ver el registro");
+        String warning = "En el historial figura «Beatriz Ochoa Salazar»; aquí figura «Rodrigo Mejía Londoño»";
+        assertThat(page("auditor", "/people/" + ids[0])).contains(warning, "Ver el registro");
         for (String page : List.of("/people", "/rounds/" + ids[1], "/bodies/" + ids[2])) {
-            assertThat(page("auditor", page)).as(page).contains(told, "href=\"/people/" + ids[0]);
+            assertThat(page("auditor", page)).as(page).contains(warning, "href=\"/people/" + ids[0]);
         }
         assertThat(page("auditor", "/conditions")).doesNotContain("En el historial figura");
         assertThat(records.compare())
@@ -942,7 +954,7 @@ class TamperedDatabaseIT {
                         tuple("person", "Beatriz Ochoa Salazar"), tuple("person", "Rodrigo Mejía Londoño"));
         assertThat(page("director", "/rounds/" + ids[1]))
                 .contains("se modificó fuera de Hito")
-                .doesNotContain(told);
+                .doesNotContain(warning);
         byte[] zip = mvc.perform(get("/api/rounds/" + ids[1] + "/proof.zip").with(as.person("auditor")))
                 .andReturn()
                 .getResponse()
@@ -955,7 +967,7 @@ class TamperedDatabaseIT {
 
     @Test
     @EnabledIf("org.hito.testing.Depth#isThorough")
-    void a_what_was_changed_is_told_on_all_pages_that_show_it() throws Exception {
+    void changeIsReportedOnAllPagesThatShowTheRecord() throws Exception {
         String[] seat = asOwner(
                         List.of(
                                 "CREATE TABLE held AS SELECT seat, since, holder FROM council_tenure WHERE until IS NULL ORDER BY seat LIMIT 1",
@@ -963,9 +975,9 @@ class TamperedDatabaseIT {
                                         + " WHERE t.seat = h.seat AND t.since = h.since"),
                         "SELECT h.holder || ' ' || s.body FROM held h JOIN council_seat s ON s.id = h.seat")
                 .split(" ");
-        areTold("/people/" + seat[0], "/bodies/" + seat[1]);
+        assertReportedOn("/people/" + seat[0], "/bodies/" + seat[1]);
         records.compare();
-        areTold("/people", "/bodies");
+        assertReportedOn("/people", "/bodies");
         asOwner(
                 List.of(
                         "UPDATE council_tenure t SET holder = h.holder FROM held h WHERE t.seat = h.seat AND t.since = h.since",
@@ -980,14 +992,14 @@ class TamperedDatabaseIT {
                                 "UPDATE council_condition SET status = 'MET' WHERE id = (SELECT id FROM open)"),
                         "SELECT concat_ws(' ', id, round, initiative, body) FROM open")
                 .split(" ");
-        areTold(
+        assertReportedOn(
                 "/conditions/" + condition[0],
                 "/rounds/" + condition[1],
                 "/decisions/" + condition[1],
                 "/initiatives/" + condition[2],
                 "/initiatives/" + condition[2] + "/council");
         records.compare();
-        areTold("/bodies/" + condition[3], "/conditions", "/decisions");
+        assertReportedOn("/bodies/" + condition[3], "/conditions", "/decisions");
         asOwner(
                 List.of(
                         "UPDATE council_condition SET status = 'OPEN' WHERE id = (SELECT id FROM open)",
@@ -997,14 +1009,14 @@ class TamperedDatabaseIT {
         assertThat(page("auditor", "/conditions")).doesNotContain("En el historial figura");
     }
 
-    private void areTold(String... pages) throws Exception {
+    private void assertReportedOn(String... pages) throws Exception {
         for (String page : pages) {
             assertThat(page("auditor", page)).as(page).contains("En el historial figura");
         }
     }
 
     @Test
-    void a_an_invoice_is_marked_on_the_pages_of_its_project() throws Exception {
+    void renamedInvoiceIsMarkedOnThePagesOfItsProject() throws Exception {
         String[] ids = asOwner(
                         List.of(),
                         """
@@ -1023,7 +1035,7 @@ class TamperedDatabaseIT {
 
     @Test
     @EnabledIf("org.hito.testing.Depth#isThorough")
-    void a_the_alarm_about_a_file_leads_to_what_rests_on_it() throws Exception {
+    void alarmAboutAFileLinksToTheRecordThatUsesIt() throws Exception {
         String flip = "UPDATE document SET content = set_byte(content, 3, 255 - get_byte(content, 3))";
         String[] invoice = asOwner(
                         List.of(flip),
@@ -1060,7 +1072,7 @@ class TamperedDatabaseIT {
 
     /** Covers each kind of page that lists files, with the columns that contain the file ids. */
     @Test
-    void a_a_changed_byte_of_a_file_is_told_on_every_page_that_lists_it() throws Exception {
+    void changedOrDeletedFileIsReportedOnPagesThatListIt() throws Exception {
         Map<String, String> pages = new TreeMap<>();
         List.of(
                         "'/conditions/' || r.id FROM council_condition r ON r.evidence",
@@ -1122,7 +1134,7 @@ class TamperedDatabaseIT {
     }
 
     @Test
-    void a_changed_words_and_parts_are_told_by_their_names() throws Exception {
+    void changedTextAndTallyAreReportedWithReadableValues() throws Exception {
         String[] ids = asOwner(
                         List.of(
                                 "UPDATE council_condition SET text = text || ' Casi.' WHERE id = (SELECT min(id::text)::uuid FROM council_condition)",
@@ -1152,7 +1164,7 @@ class TamperedDatabaseIT {
 
     @Test
     @EnabledIf("org.hito.testing.Depth#isThorough")
-    void a_lists_go_on_without_the_state_that_there_is_none_of() throws Exception {
+    void listSkipsAndReportsARecordWithAnUnknownState() throws Exception {
         String[] spoiled = asOwner(
                         List.of(
                                 "CREATE TABLE phases AS SELECT id, phase FROM initiative WHERE phase IS NOT NULL ORDER BY id LIMIT 1",
