@@ -63,7 +63,7 @@ class UrlDescriberTest {
                 .isEqualTo("«Construcción»");
     }
 
-    /** Those that have a history, or people, are called by it; a failed step, a token, a notice and an upload have no name. */
+    /** The listed exceptions are named by their own history, or have no name. */
     @Test
     void everyResourceAddressedByIdHasATitle() {
         assertThat(mappings.getHandlerMethods().entrySet())
@@ -72,6 +72,7 @@ class UrlDescriberTest {
                 .map(it -> it.replaceFirst("^/api", ""))
                 .filteredOn(it -> it.matches("/[^/]+/\\{id}.*"))
                 .extracting(it -> it.split("/")[1])
+                .hasSizeGreaterThan(MANY)
                 .filteredOn(it -> !words.hasTitle(it))
                 .isSubsetOf(
                         "actors",
