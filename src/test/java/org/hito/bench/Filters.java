@@ -19,11 +19,8 @@ final class Filters {
     private static final Pattern OPTION = Pattern.compile("<option([^>]*)>");
     private static final Pattern INPUT = Pattern.compile("<input([^>]*)>");
 
-    /** Search terms: common words, one without matches, short words, and pairs that occur together often or never. */
-    private static final List<String> WORDS =
-            List.of("energia", "montajes", "xylofon", "de la", "energia electrica", "energia turismo");
-
-    private static final int OPTIONS = 8;
+    /** A search term with thousands of matches in the large data. */
+    private static final String WORD = "energia";
 
     /** The as-of parameter, which {@link Links} already covers. */
     private static final String EARLIER_DAY = "at";
@@ -50,14 +47,14 @@ final class Filters {
         return OPTION.matcher(select.group(2))
                 .results()
                 .flatMap(it -> attribute(it, "value").stream())
-                .limit(OPTIONS);
+                .limit(1);
     }
 
     private static Stream<String> entered(MatchResult input) {
         return switch (attribute(input, "type").orElse("text")) {
             case "checkbox", "radio" -> attribute(input, "value").stream();
             case "date" -> Stream.of(LocalDate.now(ZoneOffset.UTC).minusYears(1).toString());
-            case "text", "search" -> WORDS.stream();
+            case "text", "search" -> Stream.of(WORD);
             default -> Stream.empty();
         };
     }

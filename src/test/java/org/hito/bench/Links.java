@@ -95,7 +95,7 @@ public final class Links {
     }
 
     /** Returns the path without ids, numbers and parameter values. */
-    private static String kind(String path) {
+    static String kind(String path) {
         String[] parts = path.split("\\?", 2);
         String place = withoutIds(parts[0])
                 .replaceAll("/\\d[\\d-]*", "/{n}")

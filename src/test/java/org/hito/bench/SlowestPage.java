@@ -7,14 +7,13 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.hito.bench.data.GrowingPages;
 import org.hito.bench.data.GrowingPages.Page;
 import org.hito.platform.database.ServedDatabase;
@@ -28,11 +27,11 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
  */
 final class SlowestPage {
 
-    private static final double AT_ONCE = Duration.ofMillis(100).toNanos();
-    private static final double VERY_SLOW = Duration.ofSeconds(3).toNanos();
-    private static final Duration PER_PAGE = Duration.ofSeconds(1);
-    private static final int TURNS = 7;
-    private static final int NAMED = 8;
+    private static final double FAST = Duration.ofMillis(100).toNanos();
+    private static final double SLOW = Duration.ofSeconds(1).toNanos();
+    private static final int TURNS = 3;
+    private static final int NAMED = 20;
+
     private static final List<String> READERS =
             List.of("director", "auditor", "chair", "secretary", "council1", "professional", "advisor1", "admin");
 
@@ -48,9 +47,9 @@ final class SlowestPage {
     /** Links are also followed from these pages. Others of their kind lead to less data and miss some kinds of pages. */
     private static final Set<String> LARGEST = Set.of("director /initiatives/{one}", "director /bodies/{council}");
 
-    /** Filters to skip: those that produce a file or a proof, and the audit text search, which shows its progress. */
-    private static final Pattern FILTERS_APART = Pattern.compile(
-            "^[^?]*(\\.[a-z]+\\?|making|export|verif|proof|erasure|duplicates)|^/audit/search\\?words=(?!energia$|xylofon$)");
+    /** Filters to skip: those that produce a file or a proof, or compute on demand. */
+    private static final Pattern FILTERS_APART =
+            Pattern.compile("^[^?]*(\\.[a-z]+\\?|making|export|verif|proof|erasure|duplicates)");
 
     private SlowestPage() {}
 
@@ -72,60 +71,55 @@ final class SlowestPage {
                 .toList();
         Map<String, Person> readers = new HashMap<>();
         List<Links> ways = List.of(new Links(), new Links(largest));
+        Set<String> filtersTried = new HashSet<>();
         for (String name : READERS) {
             readers.put(name, new Person(large, name));
-            pages.addAll(found(name, readers.get(name), ways));
+            pages.addAll(found(name, readers.get(name), ways, filtersTried));
             System.out.printf("Slowest page: crawled as %s, %d pages so far%n", name, pages.size());
         }
-        Map<String, Double> took = new HashMap<>();
+        Map<Page, Double> once = new HashMap<>();
         for (Page page : new LinkedHashSet<>(pages)) {
             if (!ON_DEMAND.contains(page.path())) {
-                double time = time(readers.get(page.reader()), page.path());
-                took.merge(page.name(), time, Math::max);
-                if (time > AT_ONCE) {
-                    System.out.printf("Slowest page: %s takes %s%n", page.name(), Row.millis(time));
-                }
+                once.put(page, readers.get(page.reader()).open(page.path()));
             }
         }
-        long late = took.values().stream().filter(it -> it > AT_ONCE).count();
-        List<Map.Entry<String, Double>> slowest = took.entrySet().stream()
-                .sorted(Map.Entry.<String, Double>comparingByValue().reversed())
-                .limit(Math.max(NAMED, late))
+        table.note("Of %d pages with the large data, %d take longer than %s and %d longer than %s. The slowest:"
+                .formatted(once.size(), over(FAST, once), Row.millis(FAST), over(SLOW, once), Row.seconds(SLOW)));
+        List<Page> slowest = once.entrySet().stream()
+                .sorted(Map.Entry.<Page, Double>comparingByValue().reversed())
+                .limit(NAMED)
+                .map(Map.Entry::getKey)
                 .toList();
-        table.note(slowest.stream()
-                .map(it -> it.getKey() + " " + Row.millis(it.getValue()))
-                .collect(Collectors.joining(
-                        ", ",
-                        "Of %d pages with the large data, %d take longer than %s. The slowest: "
-                                .formatted(took.size(), late, Row.millis(AT_ONCE)),
-                        ".")));
+        for (Page page : slowest) {
+            Turns.Work opening = () -> readers.get(page.reader()).open(page.path());
+            table.note("- %s: %s".formatted(page.name(), Row.millis(Turns.medians(0, TURNS, List.of(opening))[0])));
+        }
     }
 
-    private static List<Page> found(String name, Person reader, List<Links> ways) throws Exception {
+    private static long over(double limit, Map<Page, Double> times) {
+        return times.values().stream().filter(it -> it > limit).count();
+    }
+
+    /** Each filter is tried with one value and by one reader, because all combinations would take hours. */
+    private static List<Page> found(String name, Person reader, List<Links> ways, Set<String> filtersTried)
+            throws Exception {
         List<Page> pages = new ArrayList<>();
-        Map<String, String> filtered = new LinkedHashMap<>();
+        List<String> filtered = new ArrayList<>();
         for (Links links : ways) {
             pages.addAll(links.follow(name, path -> {
                 Optional<String> page = reader.page(path);
                 page.stream()
                         .flatMap(it -> Filters.on(path, it))
-                        .filter(it -> !FILTERS_APART.matcher(it).find())
-                        .forEach(it -> filtered.putIfAbsent(name + " " + Links.withoutIds(it), it));
+                        .filter(it -> !FILTERS_APART.matcher(it).find() && filtersTried.add(Links.kind(it)))
+                        .forEach(filtered::add);
                 return page;
             }));
         }
-        for (Map.Entry<String, String> one : filtered.entrySet()) {
-            if (reader.page(one.getValue()).isPresent()) {
-                pages.add(new Page(name, one.getKey(), one.getValue()));
+        for (String path : filtered) {
+            if (reader.page(path).isPresent()) {
+                pages.add(new Page(name, name + " " + Links.withoutIds(path), path));
             }
         }
         return pages;
-    }
-
-    /** The crawl has opened the page before. One more request is enough if it is fast or very slow; otherwise the median counts. */
-    private static double time(Person reader, String path) throws Exception {
-        double once = reader.open(path);
-        boolean clear = once <= AT_ONCE || once > VERY_SLOW;
-        return clear ? once : Turns.medians(0, TURNS, PER_PAGE, List.of(() -> reader.open(path)))[0];
     }
 }
