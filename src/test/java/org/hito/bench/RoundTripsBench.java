@@ -101,8 +101,10 @@ class RoundTripsBench {
     private static final int BALLOT = 25;
 
     private List<String> trips(UUID initiative, ObjectNode data) {
-        TaskView task =
-                tasks.page(initiative, MyTasks.Scope.BOTH, null, 1).items().get(0);
+        TaskView task = tasks.page(initiative, MyTasks.Scope.BOTH, null, 25).items().stream()
+                .filter(it -> "identify-critical-activities".equals(it.form()))
+                .findFirst()
+                .orElseThrow();
         warm(task);
         return RoundTrips.of(() -> complete.execute(task.id(), data));
     }
