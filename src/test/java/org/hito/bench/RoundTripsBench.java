@@ -11,6 +11,7 @@ import org.hito.platform.ActingUser;
 import org.hito.platform.CurrentUser;
 import org.hito.testing.DemoTest;
 import org.hito.testing.OwnContext;
+import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.task.CompleteTask;
 import org.hito.workflow.task.HandleTask;
 import org.hito.workflow.task.MyTasks;
@@ -57,6 +58,9 @@ class RoundTripsBench {
 
     @Autowired
     JsonMapper json;
+
+    @Autowired
+    DeployedForms forms;
 
     @Test
     void completionOfATask() {
@@ -106,6 +110,10 @@ class RoundTripsBench {
                 .findFirst()
                 .orElseThrow();
         warm(task);
+        // the next task's form is read too, but only once after a start
+        jdbc.query(
+                "SELECT deployment_id_, key_ FROM act_re_camformdef",
+                (row, number) -> forms.in(row.getString(1), row.getString(2)));
         return RoundTrips.of(() -> complete.execute(task.id(), data));
     }
 
