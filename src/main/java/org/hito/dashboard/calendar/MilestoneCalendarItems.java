@@ -19,7 +19,10 @@ import org.springframework.stereotype.Component;
 @Component
 class MilestoneCalendarItems {
 
-    /** Each half of the query starts from an index on its own date column. */
+    /**
+     * Each half of the query starts from an index on its own date column. OFFSET sorts the approved milestones before
+     * their permissions are checked, so the checks stop when the span is full.
+     */
     private static final String DAYS =
             """
             SELECT m.* FROM %1$s CROSS JOIN LATERAL (
@@ -29,9 +32,11 @@ class MilestoneCalendarItems {
                  AND NOT m.brought_in AND i.status <> 'CLOSED' AND (:approved OR i.status <> 'ON_HOLD') AND %2$s
                ORDER BY m.planned, m.initiative LIMIT :most)
               UNION ALL
-              (SELECT i.id, i.name, m.phase, m.planned, m.decided, false FROM initiative_milestone_view m JOIN initiative_view i ON i.id = m.initiative
-               WHERE :approved AND m.status IN ('APPROVED', 'APPROVED_WITH_CONDITIONS') AND m.decided >= span.begins AND m.decided < span.ends
-                 AND NOT m.brought_in AND %2$s
+              (SELECT i.id, i.name, m.phase, m.planned, m.decided, false
+               FROM (SELECT * FROM initiative_milestone_view
+                     WHERE status IN ('APPROVED', 'APPROVED_WITH_CONDITIONS') AND decided >= span.begins AND decided < span.ends AND NOT brought_in
+                     ORDER BY decided, initiative OFFSET 0) m
+               JOIN initiative_view i ON i.id = m.initiative WHERE :approved AND %2$s
                ORDER BY m.decided, m.initiative LIMIT :most)) m
             """
                     .formatted(CalendarQuery.SPANS, InitiativeAccess.SEES_ANY + " AND " + InitiativeAccess.SEEN);

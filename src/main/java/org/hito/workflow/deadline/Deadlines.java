@@ -45,9 +45,12 @@ public class Deadlines {
             "SELECT found.* FROM unnest(:firsts::date[], :lasts::date[]) AS span (first, last) CROSS JOIN LATERAL (%s) found"
                     .formatted(EARLIEST);
 
-    /** OFFSET sorts the rows before their permissions are checked, so the checks stop when the span is full. */
+    /**
+     * LIMIT ALL makes PostgreSQL sort the rows before it checks their permissions and runs the subqueries of their
+     * titles and paths. Both then stop when the span is full.
+     */
     private static final String OF_SPAN =
-            "SELECT * FROM (%s) d WHERE day BETWEEN span.first AND span.last ORDER BY day, id OFFSET 0";
+            "SELECT * FROM (%s) d WHERE day BETWEEN span.first AND span.last ORDER BY day, id LIMIT ALL";
 
     private static final String UNTIL = "SELECT * FROM (%s) d WHERE day <= :until";
 
