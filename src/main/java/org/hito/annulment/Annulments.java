@@ -17,6 +17,7 @@ import org.hito.audit.record.AuditedRows;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Cursor;
 import org.hito.platform.PageOf;
+import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -126,11 +127,14 @@ public class Annulments {
     }
 
     public Optional<Annulment> find(String type, UUID id) {
-        return jdbc.sql("SELECT *, record AS id FROM annulment WHERE record = ? AND type = ?")
+        return RequestCache.read(new CacheKey(type, id), () -> jdbc.sql(
+                        "SELECT *, record AS id FROM annulment WHERE record = ? AND type = ?")
                 .params(id, type)
                 .query(ROW)
-                .optional();
+                .optional());
     }
+
+    private record CacheKey(String type, UUID id) {}
 
     /** The types under which a record with this id was annulled. */
     List<String> types(UUID id) {
