@@ -90,6 +90,18 @@ class NeedsTest {
     }
 
     @Test
+    void thePageOffersToRecordANeedOnlyOnceAFirmIsEnrolled() {
+        Stage stage = scene.registered();
+        String page = "/initiatives/" + stage.initiative() + "/needs";
+        String hint = "no tiene empresas todavía";
+        assertThat(send(200, stage, get(page), null)).contains(hint).doesNotContain(page + "/new");
+
+        firm(stage, "Telares " + UUID.randomUUID());
+
+        assertThat(send(200, stage, get(page), null)).contains(page + "/new").doesNotContain(hint);
+    }
+
+    @Test
     void needsFromAPhaseFormAreReplacedOnResubmissionUnlessAnswered() {
         Stage stage = scene.registered();
         String name = "Hilos " + UUID.randomUUID();

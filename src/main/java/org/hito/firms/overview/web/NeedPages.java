@@ -16,6 +16,7 @@ import org.hito.firms.question.FirmQuestion;
 import org.hito.firms.question.FirmQuestions;
 import org.hito.firms.question.RecordOutcome;
 import org.hito.firms.referral.Referrals;
+import org.hito.form.FormOption;
 import org.hito.identity.People;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.initiative.Initiatives;
@@ -81,13 +82,13 @@ class NeedPages {
         model.addAttribute("questions", open);
         List<UUID> askedFirms = open.stream().map(it -> it.firm().id()).toList();
         model.addAttribute("asked", askedFirms);
+        List<FormOption> firms = records ? record.firms(initiative) : List.of();
+        model.addAttribute("hasFirms", !firms.isEmpty());
         model.addAttribute(
                 "firms",
-                records
-                        ? record.firms(initiative).stream()
-                                .filter(it -> !askedFirms.contains(UUID.fromString(it.value())))
-                                .toList()
-                        : List.of());
+                firms.stream()
+                        .filter(it -> !askedFirms.contains(UUID.fromString(it.value())))
+                        .toList());
         list.writable(records).addTo(model);
         return "firms/needs";
     }
