@@ -94,11 +94,11 @@ class NeedsTest {
         Stage stage = scene.registered();
         String page = "/initiatives/" + stage.initiative() + "/needs";
         String hint = "no tiene empresas todavía";
-        assertThat(send(200, stage, get(page), null)).contains(hint).doesNotContain(page + "/new");
+        assertThat(open(page, stage)).contains(hint).doesNotContain(page + "/new");
 
         firm(stage, "Telares " + UUID.randomUUID());
 
-        assertThat(send(200, stage, get(page), null)).contains(page + "/new").doesNotContain(hint);
+        assertThat(open(page, stage)).contains(page + "/new").doesNotContain(hint);
     }
 
     @Test
@@ -209,6 +209,10 @@ class NeedsTest {
 
     private static List<String> ids(String page) {
         return JsonPath.read(page, "$.items[*].id");
+    }
+
+    private String open(String page, Stage stage) {
+        return Answer.of(mvc, 200, get(page).header("Accept-Language", "es").with(as.visitor(stage.director())));
     }
 
     private String send(int status, Stage stage, MockHttpServletRequestBuilder request, String json) {
