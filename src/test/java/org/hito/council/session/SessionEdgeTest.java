@@ -63,6 +63,9 @@ class SessionEdgeTest {
     @Autowired
     MovableClock clock;
 
+    @Autowired
+    NoticePeriod noticePeriod;
+
     @Test
     void theNoticePeriodIsEnforcedAndTheErrorNamesTheEarliestDate() {
         Before council = scene.council(3);
@@ -70,14 +73,14 @@ class SessionEdgeTest {
         ObjectNode data = client.filled(secretary, council.body());
         assertThat(client.ok(secretary, get("/api/forms/convene-session?body=" + council.body()), null))
                 .contains("exige " + scene.last(council).rule().noticeDays() + " días hábiles completos");
-        String first = data.path("date").asString();
-        data.put("date", LocalDate.parse(first).minusDays(1).toString());
+        LocalDate first = earliestDay(council);
+        data.put("date", first.minusDays(1).toString());
         String refused = client.refused(422, secretary, post("/api/sessions"), "{\"data\":" + data + "}");
         assertThat(JsonPath.<List<String>>read(refused, "$.errors[*].field")).containsExactly("date");
         assertThat(JsonPath.<List<String>>read(refused, "$.errors[*].message").get(0))
                 .contains(DateTimeFormatter.ofPattern("d MMM yyyy", Locale.forLanguageTag("es"))
-                        .format(LocalDate.parse(first)));
-        data.put("date", first).remove("items");
+                        .format(first));
+        data.put("date", first.toString()).remove("items");
         refused = client.refused(422, secretary, post("/api/sessions"), "{\"data\":" + data + "}");
         assertThat(JsonPath.<List<String>>read(refused, "$.errors[*].field")).containsExactly("others");
     }
@@ -87,9 +90,7 @@ class SessionEdgeTest {
         Before council = scene.council(3, Rules.shortNotice(), List.of());
         UUID secretary = scene.secretary(council);
         ObjectNode data = client.filled(council.chair(), council.body());
-        data.put(
-                "date",
-                LocalDate.parse(data.path("date").asString()).minusDays(1).toString());
+        data.put("date", earliestDay(council).minusDays(1).toString());
         for (UUID by : List.of(secretary, council.chair())) {
             String refused = client.refused(422, by, post("/api/sessions"), "{\"data\":" + data + "}");
             assertThat(JsonPath.<List<String>>read(refused, "$.errors[*].field"))
@@ -386,5 +387,10 @@ class SessionEdgeTest {
         } finally {
             pool.shutdownNow();
         }
+    }
+
+    /** The form proposes a working day, which is later than this if the notice period ends before a weekend or holiday. */
+    private LocalDate earliestDay(Before council) {
+        return noticePeriod.earliest(bodies.get(council.body()).rule());
     }
 }
