@@ -12,7 +12,9 @@ import java.util.function.Predicate;
 import org.camunda.bpm.engine.ManagementService;
 import org.camunda.bpm.engine.RuntimeService;
 import org.hito.testing.Depth;
+import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -20,7 +22,11 @@ import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 import tools.jackson.databind.JsonNode;
 
-/** Tests upgrading from the data that Hito 0.1.0 wrote; see {@code released/a10608f/README.md}. */
+/**
+ * Tests upgrading from the data that Hito 0.1.0 wrote; see {@code released/a10608f/README.md}. Several tests change
+ * the initiative "Textil", so they always run in the same order.
+ */
+@TestMethodOrder(OrderAnnotation.class)
 class FormatOneIT extends ReleasedData {
 
     private static final String COMMIT = "a10608f";

@@ -7,12 +7,18 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 import tools.jackson.databind.JsonNode;
 
-/** Tests upgrading from the data that Hito 0.2.0 wrote; see {@code released/18e81ffd/README.md}. */
+/**
+ * Tests upgrading from the data that Hito 0.2.0 wrote; see {@code released/18e81ffd/README.md}. Several tests change
+ * the initiative "Energía", so they always run in the same order.
+ */
+@TestMethodOrder(OrderAnnotation.class)
 class FormatTenIT extends ReleasedData {
 
     static final String COMMIT = "18e81ffd";

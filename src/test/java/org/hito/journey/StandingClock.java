@@ -4,13 +4,18 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneId;
 import org.hito.platform.MovableClock;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.core.env.Environment;
 
-/** Sets the clock before startup, so that startup work also runs on the date of the data being opened. */
-class StandingClock implements BeanPostProcessor {
+/**
+ * Keeps the clock at the time of the data being opened, from before startup until the context closes. A test may move the
+ * clock, but releasing it returns it to that time instead of the system time.
+ */
+class StandingClock implements BeanPostProcessor, SmartInitializingSingleton {
 
     private final Environment settings;
+    private MovableClock clock;
 
     StandingClock(Environment settings) {
         this.settings = settings;
@@ -27,9 +32,24 @@ class StandingClock implements BeanPostProcessor {
 
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
-        if (bean instanceof MovableClock clock) {
+        if (bean instanceof MovableClock movable) {
+            clock = movable;
             clock.moveTo(day(settings));
         }
         return bean;
+    }
+
+    /**
+     * The demo profile releases the clock before the startup work that upgrades data. This listener is added last, so that
+     * the other listeners, such as the engine's, end on the same time.
+     */
+    @Override
+    public void afterSingletonsInstantiated() {
+        clock.addListener(moment -> {
+            if (moment == null) {
+                clock.moveTo(day(settings));
+            }
+        });
+        clock.moveTo(day(settings));
     }
 }
