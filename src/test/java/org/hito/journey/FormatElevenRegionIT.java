@@ -2,27 +2,28 @@ package org.hito.journey;
 
 import java.io.IOException;
 import java.sql.SQLException;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 
 /**
- * Tests upgrading an installation that keeps its own copies of the process models and forms of Hito 0.2.0, the oldest
- * version for which such copies are stored.
+ * Tests upgrading an installation that keeps its own copies of the process models and forms of Hito 0.3.0.
  */
-class ReleasedRegionIT extends ReleasedRegion {
+@EnabledIf("org.hito.testing.Depth#isThorough")
+class FormatElevenRegionIT extends ReleasedRegion {
 
     @DynamicPropertySource
     static void open(DynamicPropertyRegistry settings) throws IOException, SQLException {
-        open(settings, FormatTenIT.COMMIT, FormatTenIT.WRITTEN);
+        open(settings, FormatElevenIT.COMMIT, FormatElevenIT.WRITTEN);
     }
 
     @Override
     String commit() {
-        return FormatTenIT.COMMIT;
+        return FormatElevenIT.COMMIT;
     }
 
     @Override
     int fileCount() {
-        return 153;
+        return 174;
     }
 }

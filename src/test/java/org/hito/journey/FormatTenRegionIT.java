@@ -1,0 +1,28 @@
+package org.hito.journey;
+
+import java.io.IOException;
+import java.sql.SQLException;
+import org.springframework.test.context.DynamicPropertyRegistry;
+import org.springframework.test.context.DynamicPropertySource;
+
+/**
+ * Tests upgrading an installation that keeps its own copies of the process models and forms of Hito 0.2.0, the oldest
+ * version for which such copies are stored.
+ */
+class FormatTenRegionIT extends ReleasedRegion {
+
+    @DynamicPropertySource
+    static void open(DynamicPropertyRegistry settings) throws IOException, SQLException {
+        open(settings, FormatTenIT.COMMIT, FormatTenIT.WRITTEN);
+    }
+
+    @Override
+    String commit() {
+        return FormatTenIT.COMMIT;
+    }
+
+    @Override
+    int fileCount() {
+        return 153;
+    }
+}
