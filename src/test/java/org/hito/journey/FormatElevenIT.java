@@ -1,60 +1,24 @@
 package org.hito.journey;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.standardwebhooks.Webhook;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.security.MessageDigest;
 import java.sql.SQLException;
-import java.time.LocalDate;
-import java.util.HexFormat;
-import java.util.List;
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import org.hito.audit.record.PastRecordCheck;
-import org.hito.platform.Sha256;
-import org.hito.testing.WebhookReceiver;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
-import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.context.ApplicationContext;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
-import org.springframework.test.util.ReflectionTestUtils;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Tests upgrading from the data that Hito 0.3.0 wrote; see {@code released/279c79ee/README.md}. */
-class FormatElevenIT extends ReleasedData {
+class FormatElevenIT extends ReleasedIntegrations {
 
     static final String COMMIT = "279c79ee";
     static final String WRITTEN = "2026-12-29T02:12:00Z";
-
-    /** The tokens, secrets and hashes that the release handed out. */
-    private static final JsonNode ISSUED =
-            JsonMapper.shared().readTree(Path.of("src/test/resources/released", COMMIT, "issued.json"));
-
-    private static final String REGISTERED = "hito.initiative.registered";
-
-    private final WebhookReceiver receiver = new WebhookReceiver();
-
-    @Autowired
-    ApplicationContext context;
 
     FormatElevenIT() throws IOException {}
 
     @DynamicPropertySource
     static void open(DynamicPropertyRegistry settings) throws IOException, SQLException {
         ReleasedFolder.of(COMMIT).open(settings, WRITTEN);
-        settings.add("hito.network.private-addresses", () -> true);
-    }
-
-    @AfterAll
-    void closeReceiver() {
-        receiver.close();
     }
 
     @Override
@@ -68,38 +32,12 @@ class FormatElevenIT extends ReleasedData {
     }
 
     @Override
-    void beforeReplay(Map<String, String> variables) {
-        ISSUED.path("tokens").forEachEntry((name, token) -> client.useToken(name, token.asString()));
-        variables.put("receiver", receiver.url());
-    }
-
-    @Override
-    boolean auditedItsSteps() {
-        return true;
-    }
-
-    @Override
-    void completeExternalTasks() {
-        String engine = "/api/engine/external-task/";
-        Map<String, Object> topic = Map.of("topicName", "erp-cost-centre", "lockDuration", 60_000);
-        Map<String, Object> fetch = Map.of("workerId", "erp", "maxTasks", 10, "topics", List.of(topic));
-        JsonNode tasks =
-                client.post("worker", engine + "fetchAndLock", fetch).must(200).body();
-        for (JsonNode task : tasks) {
-            client.post("worker", engine + task.path("id").asString() + "/complete", Map.of("workerId", "erp"))
-                    .must(204);
-        }
+    int filesOfTheModelRelease() {
+        return 2;
     }
 
     @Test
-    void theRecordsMatchTheAuditLog() {
-        assertThat(get("auditor", "/api/audit/records")).isEmpty();
-        PastRecordCheck earlier = context.getBean(PastRecordCheck.class);
-        for (int daysAgo : List.of(1, 200)) {
-            earlier.check(LocalDate.now(clock).minusDays(daysAgo));
-        }
-        assertThat(earlier.last()).isEmpty();
-        assertThat(get("auditor", "/api/audit/alarms?state=ALL")).isEmpty();
+    void theUpgradeLogsWhatTheReleaseHadNotAudited() {
         assertThat(jdbc.queryForList("SELECT DISTINCT event FROM audit_entry", String.class))
                 .contains("community.setting-stored", "operation.action-carried-over", "business.network-carried-over");
     }
@@ -113,160 +51,5 @@ class FormatElevenIT extends ReleasedData {
                         .hasSize(125)
                         .contains("Medellín", "Itagüí"));
         assertThat(get("admin", "/api/notices").toString()).contains("125 municipios de Antioquia");
-    }
-
-    @Test
-    void aPersonalTokenStillAuthenticatesAndARevokedOneDoesNot() {
-        assertThat(get("personal", "/api/me").path("username").asString()).isEqualTo("director");
-        client.post("personal", "/api/inbox/views", Map.of("name", "Con el token anterior"))
-                .must(201);
-
-        client.get("revoked", "/api/me").must(401);
-    }
-
-    @Test
-    void theTokensOfServiceAccountsKeepTheirScopes() {
-        assertThat(get("reports", "/api/initiatives").path("items"))
-                .extracting(it -> it.path("name").asString())
-                .singleElement()
-                .asString()
-                .startsWith("Energía");
-        client.post("reports", "/api/inbox/views", Map.of("name", "Sin permiso"))
-                .must(403);
-        client.get("worker", "/api/initiatives").must(403);
-    }
-
-    @Test
-    void theWebhookSendsItsBacklogAndNewEventsWithItsOldSecret() throws Exception {
-        String path = "/api/webhooks/" + issued("/webhook/id");
-        JsonNode webhook = get("admin", path);
-        assertThat(webhook.path("status").asString()).isEqualTo("PAUSED");
-        assertThat(webhook.path("types")).extracting(JsonNode::asString).containsExactly(REGISTERED);
-        assertThat(get("admin", path + "/deliveries?state=DELIVERED").path("items"))
-                .hasSize(1);
-        // The receiver of the fixture listened on another port.
-        assertThat(jdbc.update(
-                        "UPDATE integration_webhook SET url = ? WHERE url = ?", receiver.url(), issued("/webhook/url")))
-                .isOne();
-        int earlier = receiver.requests().size();
-
-        client.post("admin", path + "/resume", Map.of()).must(200);
-        String initiative = player.register("Después de actualizar");
-        // Each dispatch reads one batch of the events that other tests have caused.
-        for (int batch = 0;
-                batch < 50
-                        && receiver.requests().stream()
-                                .noneMatch(it -> it.body().contains(initiative));
-                batch++) {
-            dispatchWebhooks();
-        }
-
-        List<WebhookReceiver.Request> received =
-                receiver.requests().stream().skip(earlier).toList();
-        assertThat(received).extracting(WebhookReceiver.Request::id).containsOnlyOnce(issued("/webhook/pendingEvent"));
-        assertThat(received).anyMatch(it -> it.body().contains(initiative));
-        Webhook signer = new Webhook(issued("/webhook/secret"));
-        for (WebhookReceiver.Request request : received) {
-            long timestamp = Long.parseLong(request.headers().getFirst("webhook-timestamp"));
-            assertThat(request.json().path("type").asString()).isEqualTo(REGISTERED);
-            assertThat(request.headers().getFirst("webhook-signature"))
-                    .isEqualTo(signer.sign(request.id(), timestamp, request.body()));
-        }
-        assertThat(get("admin", path).path("pending").asInt()).isZero();
-    }
-
-    /** The dispatcher is not scheduled in tests. */
-    private void dispatchWebhooks() throws Exception {
-        List<CompletableFuture<Void>> senders =
-                ReflectionTestUtils.invokeMethod(context.getBean("webhookDispatcher"), "dispatch");
-        for (CompletableFuture<Void> sender : senders) {
-            sender.get(30, TimeUnit.SECONDS);
-        }
-    }
-
-    /** Hito adds a warning and rejects the download if signatures or the PDF differ from the audit log. */
-    @Test
-    void signedMinutesKeepTheirSignaturesAndTheirPdf() throws Exception {
-        String path = "/api/minutes/" + issued("/minutes/id");
-        JsonNode minutes = get("chair", path);
-
-        assertThat(minutes.path("status").asString()).isEqualTo("SIGNED");
-        assertThat(minutes.hasNonNull("integrityWarning")).isFalse();
-        assertThat(minutes.path("digest").asString()).isEqualTo(issued("/minutes/digest"));
-        assertThat(minutes.path("checkpoint").asString()).isEqualTo(issued("/minutes/checkpoint"));
-        assertThat(minutes.path("signatures")).hasSize(2);
-        for (int i = 0; i < 2; i++) {
-            JsonNode signature = minutes.path("signatures").get(i);
-            ISSUED.at("/minutes/signatures/" + i)
-                    .forEachEntry((name, value) ->
-                            assertThat((Object) signature.path(name)).as(name).isEqualTo(value));
-        }
-        byte[] pdfHash = MessageDigest.getInstance("SHA-256").digest(client.bytes("chair", path + "/pdf"));
-        assertThat(HexFormat.of().formatHex(pdfHash)).isEqualTo(issued("/minutes/pdfSha256"));
-    }
-
-    /** The proof is verified against the same checkpoint files, so it also proves the hash that the minutes print. */
-    @Test
-    void signedMinutesPrintTheHashOfAReleasedCheckpoint() {
-        String printed = get("chair", "/api/minutes/" + issued("/minutes/id"))
-                .path("checkpoint")
-                .asString();
-        JsonNode checkpoint = JsonMapper.shared()
-                .readTree(Path.of("src/test/resources/released", COMMIT, "data/checkpoints/00000006.json"));
-
-        assertThat(printed)
-                .startsWith("6 ")
-                .endsWith(Sha256.hex(checkpoint.path("statement").asString()));
-    }
-
-    @Test
-    void theReleaseThatTheCouncilApprovedStaysActive() {
-        JsonNode release = get("admin", "/api/model-releases/" + issued("/release/id"));
-
-        assertThat(release.path("status").asString()).isEqualTo("ACTIVE");
-        assertThat(release.path("hash").asString()).isEqualTo(issued("/release/hash"));
-        assertThat(release.path("files")).hasSize(2);
-        assertThat(release.path("problems")).isEmpty();
-    }
-
-    @Test
-    void aMigratedInitiativeDoesItsCatchUpTaskAndPassesItsMilestone() {
-        String cocoa = people.initiative("Cacao del Magdalena");
-        JsonNode submission = onlyTask("director", cocoa, "submit-milestone");
-        assertThatThrownBy(() -> player.complete("director", cocoa, submission, Map.of()))
-                .hasMessageContainingAll("answered 409", "Revisión jurídica");
-
-        player.complete(
-                "secretary",
-                cocoa,
-                onlyTask("secretary", cocoa, "legal-review"),
-                Map.of("opinion", ProjectJourney.of("Sin reparos")));
-        people.work(cocoa, any -> true, () -> get("director", "/api/initiatives/" + cocoa)
-                .path("phase")
-                .asString()
-                .equals("STRUCTURING"));
-
-        assertThat(get("auditor", "/api/initiatives/" + cocoa + "/dossier").toString())
-                .contains("Sin reparos");
-    }
-
-    /** The recorded requests have completed the external task with the worker's token. */
-    @Test
-    void aMigratedInitiativeContinuesAfterItsExternalTask() {
-        onlyTask("director", people.initiative("Lácteos del Norte"), "submit-milestone");
-    }
-
-    private JsonNode onlyTask(String person, String initiative, String definition) {
-        List<JsonNode> tasks = player.tasks(person, initiative);
-        assertThat(tasks).extracting(it -> it.path("definition").asString()).containsExactly(definition);
-        return tasks.get(0);
-    }
-
-    private static String issued(String pointer) {
-        return ISSUED.requiredAt(pointer).asString();
-    }
-
-    private JsonNode get(String person, String path) {
-        return client.get(person, path).must(200).body();
     }
 }

@@ -11,6 +11,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayDeque;
 import java.util.Base64;
@@ -53,7 +54,7 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * The base class of upgrade tests, which start on the data of an earlier Hito version. The data must be intact, and
  * work must continue on the process models, forms and timers that the version left running. Each test works on records
- * that no other test touches.
+ * that no other test touches, unless its class declares a method order.
  */
 @DemoTest
 @Import(StandingClock.class)
@@ -104,6 +105,7 @@ abstract class ReleasedData {
     Player player;
     ReleasedWork people;
     private final Map<String, Integer> forms = new TreeMap<>();
+    private Instant newestAuditEntry;
     private List<JsonNode> migrationChanges;
     private List<String> replayDifferences;
     private List<ReleasedTotals.Figure> totals;
@@ -125,9 +127,15 @@ abstract class ReleasedData {
     /** Acts as the worker, if the models in the data have external tasks. */
     void completeExternalTasks() {}
 
+    /** The steps that the active model release adds at a point that some initiatives of the data have passed. */
+    Set<String> addedSteps() {
+        return Set.of();
+    }
+
     /** Runs what needs the data as the release left them. */
     @BeforeAll
     void inspectTheUntouchedDataAndReplayRequests() {
+        newestAuditEntry = jdbc.queryForObject("SELECT max(at) FROM audit_entry", Instant.class);
         clock.moveTo(StandingClock.day(settings));
         client = new ApiClient(port, as);
         Clock communityClock = StandingClock.inCommunityZone(settings);
@@ -140,7 +148,7 @@ abstract class ReleasedData {
                         .status());
             }
         }
-        totals = ReleasedTotals.read(jdbc, client, LocalDate.now(communityClock));
+        totals = ReleasedTotals.read(commit(), jdbc, client, LocalDate.now(communityClock));
         migrationChanges = rehearseMigrations();
         Map<String, String> variables =
                 new HashMap<>(Map.of("today", LocalDate.now(communityClock).toString()));
@@ -160,12 +168,18 @@ abstract class ReleasedData {
                 .map(id -> client.post(
                         "admin", "/api/initiatives/" + id + "/migration/rehearsal", Map.of("release", release)))
                 .flatMap(it -> it.must(200).body().path("changes").valueStream())
+                .filter(it -> !addedSteps().contains(it.path("element").asString("")))
                 .toList();
     }
 
     @BeforeEach
     void thatDay() {
         clock.moveTo(StandingClock.day(settings));
+    }
+
+    @Test
+    void startupWorkRunsAtTheTimeOfTheData() {
+        assertThat(newestAuditEntry).isBeforeOrEqualTo(StandingClock.day(settings));
     }
 
     @Test
@@ -388,7 +402,7 @@ abstract class ReleasedData {
                 .size();
     }
 
-    private HttpResponse<String> read(String path, String session) {
+    HttpResponse<String> read(String path, String session) {
         try {
             return browser.send(
                     HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))

@@ -1,16 +1,20 @@
 package org.hito.journey;
 
 import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.springframework.jdbc.core.JdbcTemplate;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Checks that an upgrade changes no money total. It computes the totals from the stored rows as earlier Hito versions
- * did, and compares them with what the REST API returns now.
+ * Checks that an upgrade changes no money total. It compares what the REST API returns now with the release's
+ * {@code totals.json}. For a release without that file, it computes the totals from the stored rows as the release did.
  */
 final class ReleasedTotals {
 
@@ -39,29 +43,63 @@ final class ReleasedTotals {
 
     private ReleasedTotals() {}
 
-    static List<Figure> read(JdbcTemplate jdbc, ApiClient client, LocalDate today) {
+    static List<Figure> read(String commit, JdbcTemplate jdbc, ApiClient client, LocalDate today) {
+        Path file = Path.of("src/test/resources/released", commit, "totals.json");
+        return Files.exists(file)
+                ? recorded(JsonMapper.shared().readTree(file), client)
+                : computed(jdbc, client, today);
+    }
+
+    private static List<Figure> recorded(JsonNode totals, ApiClient client) {
+        List<Figure> figures = new ArrayList<>();
+        totals.path("initiatives").forEachEntry((initiative, currencies) -> {
+            for (JsonNode money : currencies) {
+                figures.addAll(
+                        ofInitiative(client, initiative, money.path("currency").asString(), field -> money.path(field)
+                                .decimalValue()));
+            }
+        });
+        totals.path("projects")
+                .forEachEntry((project, spent) -> figures.add(ofProject(client, project, spent.decimalValue())));
+        return figures;
+    }
+
+    private static List<Figure> computed(JdbcTemplate jdbc, ApiClient client, LocalDate today) {
         List<Figure> figures = new ArrayList<>();
         for (Map<String, Object> row : jdbc.queryForList(TOTALS, today)) {
-            String path = "/api/initiatives/" + row.get("initiative") + "/status";
-            JsonNode money = client.get("auditor", path)
-                    .must(200)
-                    .body()
-                    .path("money")
-                    .valueStream()
-                    .filter(it -> it.path("currency").asString().equals(row.get("currency")))
-                    .findFirst()
-                    .orElseThrow();
-            FIELDS.forEach(field -> figures.add(new Figure(
-                    path + " " + field,
-                    (BigDecimal) row.get(field),
-                    money.path(field).decimalValue())));
+            figures.addAll(ofInitiative(client, (String) row.get("initiative"), (String) row.get("currency"), field ->
+                    (BigDecimal) row.get(field)));
         }
         jdbc.query("SELECT project, sum(amount) FROM project_spending GROUP BY project", row -> {
-            String path = "/api/projects/" + row.getString(1);
-            JsonNode project = client.get("auditor", path).must(200).body();
-            figures.add(new Figure(
-                    path, row.getBigDecimal(2), project.at("/budget/spent").decimalValue()));
+            figures.add(ofProject(client, row.getString(1), row.getBigDecimal(2)));
         });
         return figures;
+    }
+
+    private static List<Figure> ofInitiative(
+            ApiClient client, String initiative, String currency, Function<String, BigDecimal> released) {
+        String path = "/api/initiatives/" + initiative + "/status";
+        JsonNode money = client.get("auditor", path)
+                .must(200)
+                .body()
+                .path("money")
+                .valueStream()
+                .filter(it -> it.path("currency").asString().equals(currency))
+                .findFirst()
+                .orElseThrow();
+        return FIELDS.stream()
+                .map(field -> new Figure(
+                        path + " " + field,
+                        released.apply(field),
+                        money.path(field).decimalValue()))
+                .toList();
+    }
+
+    private static Figure ofProject(ApiClient client, String project, BigDecimal spent) {
+        String path = "/api/projects/" + project;
+        return new Figure(
+                path,
+                spent,
+                client.get("auditor", path).must(200).body().at("/budget/spent").decimalValue());
     }
 }

@@ -1,0 +1,25 @@
+package org.hito.journey;
+
+import java.io.IOException;
+import java.sql.SQLException;
+import org.springframework.test.context.DynamicPropertyRegistry;
+import org.springframework.test.context.DynamicPropertySource;
+
+/** Tests upgrading an installation that keeps its own copies of the process models and forms of Hito 0.4.0. */
+class FormatTwelveRegionIT extends ReleasedRegion {
+
+    @DynamicPropertySource
+    static void open(DynamicPropertyRegistry settings) throws IOException, SQLException {
+        open(settings, FormatTwelveIT.COMMIT, FormatTwelveIT.WRITTEN);
+    }
+
+    @Override
+    String commit() {
+        return FormatTwelveIT.COMMIT;
+    }
+
+    @Override
+    int fileCount() {
+        return 179;
+    }
+}
