@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.camunda.bpm.model.bpmn.Bpmn;
 import org.camunda.bpm.model.bpmn.instance.BaseElement;
 import org.camunda.bpm.model.bpmn.instance.Documentation;
@@ -39,7 +40,7 @@ public final class RegionTranslations {
 
     /** Returns the English texts by key. An empty text means that there is no translation, and users see the Spanish one. */
     public static Map<String, String> texts(SortedMap<String, byte[]> standard, SortedMap<String, byte[]> region) {
-        Map<String, String> before = new RegionTranslations(standard).spanish;
+        Map<String, String> before = spanish(only(standard, region.keySet()));
         Map<String, String> texts = new HashMap<>();
         new RegionTranslations(region).spanish.forEach((key, text) -> {
             if (!isStandard(key, text, before)) {
@@ -66,9 +67,8 @@ public final class RegionTranslations {
      */
     public static Map<String, byte[]> afterReplacing(Map<String, byte[]> own, Map<String, byte[]> replacements) {
         try {
-            SortedMap<String, byte[]> replaced = new TreeMap<>(own);
-            replaced.keySet().retainAll(replacements.keySet());
-            Set<String> removed = new HashSet<>(spanish(replaced).keySet());
+            Set<String> removed =
+                    new HashSet<>(spanish(only(own, replacements.keySet())).keySet());
             removed.removeAll(spanish(new TreeMap<>(replacements)).keySet());
             Map<String, byte[]> changed = new HashMap<>();
             for (String file : RegionFolder.ENGLISH) {
@@ -94,14 +94,20 @@ public final class RegionTranslations {
 
     /** Reports English keys that match no text of the region, as they are probably mistyped. */
     static void check(SortedMap<String, byte[]> region, SortedMap<String, byte[]> all, List<ModelFault> faults) {
-        if (given(region).isEmpty()) {
-            return;
+        Set<String> unknown = new TreeSet<>(given(region).keySet());
+        // Most keys belong to the region's own files, which are few. Parsing all files takes much longer.
+        for (SortedMap<String, byte[]> files : List.of(region, all)) {
+            if (!unknown.isEmpty()) {
+                unknown.removeAll(spanish(files).keySet());
+            }
         }
-        Map<String, String> known = new RegionTranslations(all).spanish;
-        given(region).keySet().stream()
-                .filter(it -> !known.containsKey(it))
-                .sorted()
-                .forEach(it -> faults.add(ModelFault.error("i18n", it, "translation-key")));
+        unknown.forEach(it -> faults.add(ModelFault.error("i18n", it, "translation-key")));
+    }
+
+    private static SortedMap<String, byte[]> only(Map<String, byte[]> files, Set<String> names) {
+        SortedMap<String, byte[]> named = new TreeMap<>(files);
+        named.keySet().retainAll(names);
+        return named;
     }
 
     private void model(byte[] content) {
