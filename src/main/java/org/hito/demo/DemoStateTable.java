@@ -1,13 +1,13 @@
 package org.hito.demo;
 
 import java.sql.Timestamp;
-import java.time.Clock;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import org.hito.demo.Storyline.NextStep;
+import org.hito.platform.SystemTime;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Profile;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -32,7 +32,7 @@ class DemoStateTable {
 
     void close() {
         jdbc.sql("INSERT INTO demo_part (name, at) VALUES (?, ?)")
-                .params(ALL, Timestamp.from(Clock.systemUTC().instant()))
+                .params(ALL, Timestamp.from(SystemTime.now()))
                 .update();
     }
 

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.NotAllowed;
+import org.hito.platform.SystemTime;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 import org.springframework.web.context.request.RequestContextHolder;
@@ -42,7 +43,7 @@ public class IdentityChecks {
     /** The checks that the current user can pass in this browser. */
     public List<IdentityCheckSource.Offer> offers() {
         return session().stream()
-                .map(it -> Instant.ofEpochMilli(it.getCreationTime()))
+                .map(it -> SystemTime.of(Instant.ofEpochMilli(it.getCreationTime())))
                 .flatMap(signedInAt ->
                         sources.stream().flatMap(it -> it.offers(currentUser.person(), signedInAt).stream()))
                 .toList();

@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.sql.Timestamp;
+import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -28,18 +29,21 @@ public class MailQueueMonitor implements MeterBinder {
     private final People people;
     private final NotificationSettings settings;
     private final @Nullable MailTransport transport;
+    private final Clock clock;
 
     MailQueueMonitor(
             JdbcClient jdbc,
             MailTable mails,
             People people,
             NotificationSettings settings,
-            ObjectProvider<MailTransport> transport) {
+            ObjectProvider<MailTransport> transport,
+            Clock clock) {
         this.jdbc = jdbc;
         this.mails = mails;
         this.people = people;
         this.settings = settings;
         this.transport = transport.getIfAvailable();
+        this.clock = clock;
     }
 
     /**
@@ -117,9 +121,10 @@ public class MailQueueMonitor implements MeterBinder {
         Map<String, Object> row = jdbc.sql(
                         """
                         SELECT count(*) FILTER (WHERE state = 'WAITING') AS waiting, count(*) FILTER (WHERE state = 'REFUSED') AS refused,
-                          coalesce(extract(epoch FROM now() - min(at) FILTER (WHERE state = 'WAITING')), 0) AS oldest
+                          coalesce(extract(epoch FROM CAST(? AS timestamptz) - min(at) FILTER (WHERE state = 'WAITING')), 0) AS oldest
                         FROM notification_mail WHERE state <> 'SENT'
                         """)
+                .param(Timestamp.from(clock.instant()))
                 .query()
                 .singleRow();
         Gauge.builder("hito.mails.waiting", () -> (Number) row.get("waiting"))

@@ -12,14 +12,12 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * The application's clock: UTC, truncated to the microseconds that the database stores. Tests and demo data generation can
+ * The application's clock: the {@link SystemTime} in UTC. Tests and demo data generation can
  * fix it at another instant, and components with their own clock (the engine) follow. A thread that reads as of a past date
  * gets that time.
  */
 @Component
 public class MovableClock extends Clock {
-
-    private static final Clock SYSTEM = Clock.tick(Clock.systemUTC(), Duration.ofNanos(1_000));
 
     private final List<Consumer<@Nullable Instant>> followers = new CopyOnWriteArrayList<>();
     private volatile @Nullable Instant frozenAt;
@@ -59,7 +57,7 @@ public class MovableClock extends Clock {
     /** The current instant, ignoring the thread's as-of date. */
     public Instant present() {
         Instant moment = frozenAt;
-        return moment == null ? SYSTEM.instant() : moment;
+        return moment == null ? SystemTime.now() : moment;
     }
 
     @Override

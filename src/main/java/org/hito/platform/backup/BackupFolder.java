@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.hito.platform.SystemTime;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -56,12 +57,12 @@ public class BackupFolder {
 
     /** The path for a new backup, named by the system clock. For use outside the running application. */
     public Path now() {
-        return at(Instant.now());
+        return at(SystemTime.now());
     }
 
     /** The path for a backup before an upgrade. It is never pruned, because a rollback needs it. */
     public Path beforeUpgrade() {
-        return folder.resolve("before-upgrade-" + MOMENT.format(Instant.now()) + ".zip");
+        return folder.resolve("before-upgrade-" + MOMENT.format(SystemTime.now()) + ".zip");
     }
 
     /** Newest first. */

@@ -22,6 +22,7 @@ import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.hito.platform.DirectTableAccess;
+import org.hito.platform.SystemTime;
 import org.hito.platform.backup.BackupManifest.Table;
 import org.hito.platform.startup.ProgramVersion;
 import org.jspecify.annotations.Nullable;
@@ -161,7 +162,7 @@ public final class TakeBackup {
                 zip.putNextEntry(new ZipEntry(BackupFile.ERASURES));
                 Files.copy(erasures, zip);
             }
-            Instant at = Instant.now();
+            Instant at = SystemTime.now();
             List<Table> tables = new ArrayList<>();
             for (Table table : tables(reading)) {
                 zip.putNextEntry(new ZipEntry(table.file()));

@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import org.hito.platform.SystemTime;
 import org.hito.platform.backup.DatabaseOwnerCredentials;
 import org.hito.platform.startup.DemoByDefault;
 import org.hito.platform.startup.StartupRefused;
@@ -48,7 +48,7 @@ public final class ReplaceDatabase {
                 next.discard();
                 throw e;
             }
-            String former = "before-" + MOMENT.format(Instant.now());
+            String former = "before-" + MOMENT.format(SystemTime.now());
             next.moveIn(former);
             return data.resolve(former);
         } catch (IOException | SQLException e) {

@@ -3,6 +3,9 @@ package org.hito.workflow.engine;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import java.time.Clock;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
 import java.util.Map;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -12,18 +15,21 @@ import org.springframework.stereotype.Component;
 class JobMetrics implements MeterBinder {
 
     private final JdbcClient jdbc;
+    private final Clock clock;
 
-    JobMetrics(JdbcClient jdbc) {
+    JobMetrics(JdbcClient jdbc, Clock clock) {
         this.jdbc = jdbc;
+        this.clock = clock;
     }
 
     @Override
     public void bindTo(MeterRegistry registry) {
         Map<String, Object> row = jdbc.sql(
                         """
-                        SELECT count(*) FILTER (WHERE retries_ > 0 AND (duedate_ IS NULL OR duedate_ <= now() AT TIME ZONE 'UTC')) AS due,
+                        SELECT count(*) FILTER (WHERE retries_ > 0 AND (duedate_ IS NULL OR duedate_ <= ?)) AS due,
                           count(*) FILTER (WHERE retries_ = 0) AS stuck FROM act_ru_job
                         """)
+                .param(LocalDateTime.ofInstant(clock.instant(), ZoneOffset.UTC))
                 .query()
                 .singleRow();
         Gauge.builder("hito.jobs.due", () -> (Number) row.get("due"))
