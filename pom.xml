@@ -12,7 +12,7 @@
 
   <groupId>org.hito</groupId>
   <artifactId>hito</artifactId>
-  <version>0.4.0</version>
+  <version>0.5.0</version>
   <name>Hito</name>
   <description>Takes a regional cluster initiative from first idea to running organisation.</description>
   <licenses>
@@ -68,7 +68,17 @@
     <failsafe.runOrder>${surefire.runOrder}</failsafe.runOrder>
     <surefire.exitTimeout>120</surefire.exitTimeout>
     <failsafe.exitTimeout>120</failsafe.exitTimeout>
+    <!-- The start of the build identifies it, and is the seed of a thorough build -->
+    <maven.build.timestamp.format>yyyyMMddHHmmss</maven.build.timestamp.format>
+    <!-- What runs, at which size, on which date and in which order: src/docs/developing/testing.md -->
+    <hito.test.depth>QUICK</hito.test.depth>
     <hito.test.thorough>false</hito.test.thorough>
+    <hito.test.date/>
+    <hito.test.seed>${maven.build.timestamp}</hito.test.seed>
+    <hito.test.method-order/>
+    <hito.test.skip-servers>true</hito.test.skip-servers>
+    <hito.test.error-prone>false</hito.test.error-prone>
+    <spotless.check.skip>false</spotless.check.skip>
     <skipTests>false</skipTests>
     <skipUnitTests>${skipTests}</skipUnitTests>
   </properties>
@@ -502,6 +512,17 @@
         <version>${exec-maven-plugin.version}</version>
         <configuration>
           <executable>node</executable>
+          <!-- for checks.mjs; a word before a value turns it into text -->
+          <environmentVariables>
+            <HITO_BUILD>${maven.build.timestamp}</HITO_BUILD>
+            <HITO_GOALS>goals ${session.goals}</HITO_GOALS>
+            <HITO_ERROR_PRONE>${hito.test.error-prone}</HITO_ERROR_PRONE>
+            <HITO_SKIP_FORMAT>${spotless.check.skip}</HITO_SKIP_FORMAT>
+            <HITO_MAVEN_HOME>${maven.home}</HITO_MAVEN_HOME>
+            <HITO_MAVEN_SETTINGS>${session.request.userSettingsFile.path}</HITO_MAVEN_SETTINGS>
+            <HITO_REPOSITORY>${settings.localRepository}</HITO_REPOSITORY>
+            <HITO_OFFLINE>offline ${settings.offline}</HITO_OFFLINE>
+          </environmentVariables>
         </configuration>
         <executions>
           <execution>
@@ -520,6 +541,27 @@
             </configuration>
           </execution>
           <execution>
+            <id>start-checks</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <async>true</async>
+              <commandlineArgs>src/build/checks.mjs run</commandlineArgs>
+            </configuration>
+          </execution>
+          <execution>
+            <id>await-style-checks</id>
+            <phase>process-test-classes</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <commandlineArgs>src/build/checks.mjs await-style</commandlineArgs>
+            </configuration>
+          </execution>
+          <execution>
             <id>install-test-clients</id>
             <phase>pre-integration-test</phase>
             <goals>
@@ -531,24 +573,24 @@
             </configuration>
           </execution>
           <execution>
-            <id>report-test-times</id>
-            <phase>post-integration-test</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <skip>${skipTests}</skip>
-              <commandlineArgs>src/build/test-times.mjs target ${maven.build.timestamp}</commandlineArgs>
-            </configuration>
-          </execution>
-          <execution>
-            <id>lint-scripts-models-and-api</id>
+            <id>await-all-checks</id>
             <phase>verify</phase>
             <goals>
               <goal>exec</goal>
             </goals>
             <configuration>
-              <commandlineArgs>src/main/frontend/build.mjs --lint</commandlineArgs>
+              <commandlineArgs>src/build/checks.mjs await-all</commandlineArgs>
+            </configuration>
+          </execution>
+          <execution>
+            <id>report-tests</id>
+            <phase>verify</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <skip>${skipTests}</skip>
+              <commandlineArgs>src/build/test-report.mjs ${maven.build.timestamp}</commandlineArgs>
             </configuration>
           </execution>
         </executions>
@@ -569,7 +611,12 @@
           <skipTests>${skipUnitTests}</skipTests>
           <systemPropertyVariables>
             <hito.test.build>${maven.build.timestamp}</hito.test.build>
+            <hito.test.depth>${hito.test.depth}</hito.test.depth>
             <hito.test.thorough>${hito.test.thorough}</hito.test.thorough>
+            <hito.test.date>${hito.test.date}</hito.test.date>
+            <hito.test.seed>${hito.test.seed}</hito.test.seed>
+            <junit.jupiter.testmethod.order.default>${hito.test.method-order}</junit.jupiter.testmethod.order.default>
+            <junit.jupiter.execution.order.random.seed>${hito.test.seed}</junit.jupiter.execution.order.random.seed>
           </systemPropertyVariables>
         </configuration>
       </plugin>
@@ -591,14 +638,19 @@
           </additionalClasspathDependencies>
           <systemPropertyVariables>
             <hito.test.build>${maven.build.timestamp}</hito.test.build>
+            <hito.test.depth>${hito.test.depth}</hito.test.depth>
             <hito.test.thorough>${hito.test.thorough}</hito.test.thorough>
+            <hito.test.date>${hito.test.date}</hito.test.date>
+            <hito.test.seed>${hito.test.seed}</hito.test.seed>
+            <junit.jupiter.testmethod.order.default>${hito.test.method-order}</junit.jupiter.testmethod.order.default>
+            <junit.jupiter.execution.order.random.seed>${hito.test.seed}</junit.jupiter.execution.order.random.seed>
           </systemPropertyVariables>
         </configuration>
       </plugin>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <configuration>
-          <skip>${skipTests}</skip>
+          <skip>${hito.test.skip-servers}</skip>
         </configuration>
         <executions>
           <execution>
@@ -640,35 +692,52 @@
             <removeUnusedImports/>
           </java>
         </configuration>
-        <executions>
-          <execution>
-            <id>format</id>
-            <goals>
-              <goal>check</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>
 
   <profiles>
     <profile>
-      <!-- Exhaustive tests at their full size: mvn verify -Pthorough -->
-      <id>thorough</id>
-      <properties>
-        <hito.test.thorough>true</hito.test.thorough>
-      </properties>
-    </profile>
-    <profile>
-      <!-- Error Prone and NullAway, which double the compile time: in CI, or with mvn clean verify -Plint -->
-      <id>lint</id>
+      <!-- Also one test of every slow kind, and Error Prone: CI=true mvn verify -->
+      <id>ci</id>
       <activation>
         <property>
           <name>env.CI</name>
         </property>
       </activation>
+      <properties>
+        <hito.test.depth>CI</hito.test.depth>
+        <hito.test.skip-servers>${skipTests}</hito.test.skip-servers>
+        <hito.test.error-prone>true</hito.test.error-prone>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Everything at full size, in the order and on the date that the seed gives: mvn verify -Pthorough -->
+      <id>thorough</id>
+      <properties>
+        <hito.test.depth>THOROUGH</hito.test.depth>
+        <hito.test.thorough>true</hito.test.thorough>
+        <hito.test.date>seed</hito.test.date>
+        <hito.test.method-order>org.junit.jupiter.api.MethodOrderer$Random</hito.test.method-order>
+        <surefire.runOrder>random</surefire.runOrder>
+        <surefire.runOrder.random.seed>${hito.test.seed}</surefire.runOrder.random.seed>
+        <failsafe.runOrder.random.seed>${hito.test.seed}</failsafe.runOrder.random.seed>
+        <hito.test.skip-servers>${skipTests}</hito.test.skip-servers>
+        <hito.test.error-prone>true</hito.test.error-prone>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Adds Error Prone and NullAway to the quick build: mvn verify -Plint -->
+      <id>lint</id>
+      <properties>
+        <hito.test.error-prone>true</hito.test.error-prone>
+      </properties>
+    </profile>
+    <profile>
+      <!-- checks.mjs compiles a second time with this profile, beside the tests -->
+      <id>error-prone</id>
       <build>
+        <directory>${project.basedir}/target/checks</directory>
         <plugins>
           <plugin>
             <artifactId>maven-compiler-plugin</artifactId>
@@ -713,7 +782,7 @@
       </build>
     </profile>
     <profile>
-      <!-- mvn test -Dtest=TallyPolicyTest compiles only the changed files. Despite its name, the default recompiles everything -->
+      <!-- mvn test -Dtest=TallyPolicyTest runs a class of any depth, and compiles only the changed files. Despite its name, the default recompiles everything -->
       <id>one-test</id>
       <activation>
         <property>
@@ -722,6 +791,7 @@
       </activation>
       <properties>
         <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
+        <hito.test.depth>THOROUGH</hito.test.depth>
       </properties>
     </profile>
     <profile>
@@ -734,6 +804,9 @@
       </activation>
       <properties>
         <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
+        <hito.test.depth>THOROUGH</hito.test.depth>
+        <hito.test.skip-servers>${skipTests}</hito.test.skip-servers>
+        <hito.test.error-prone>false</hito.test.error-prone>
         <skipUnitTests>true</skipUnitTests>
         <spotless.check.skip>true</spotless.check.skip>
       </properties>
@@ -744,6 +817,9 @@
       <properties>
         <skipUnitTests>true</skipUnitTests>
         <spotless.check.skip>true</spotless.check.skip>
+        <!-- the measured servers run on the machine's clock -->
+        <hito.test.date>now</hito.test.date>
+        <hito.test.error-prone>false</hito.test.error-prone>
         <!-- one measuring client, with the JVM's defaults -->
         <forkCount>1</forkCount>
         <argLine/>

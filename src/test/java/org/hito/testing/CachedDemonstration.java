@@ -7,20 +7,17 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.LocalDate;
-import java.time.ZoneId;
 import org.hito.platform.database.TestServer;
 import org.springframework.util.FileSystemUtils;
 
 /**
  * Caches the database rows and files of the demo data in {@code target/test-demonstration}, so that tests need not
- * generate them again. The cache is invalid if it was made from other classes or on another day, or, when {@code CI} is
+ * generate them again. The cache is invalid if it was made from other classes or for another start date, or, when {@code CI} is
  * set, by another build.
  */
 public final class CachedDemonstration {
 
     private static final Path ALL = Path.of("target", "test-demonstration");
-    private static final ZoneId COMMUNITY_ZONE = ZoneId.of("America/Bogota");
 
     private final Path folder;
     private final String madeOf;
@@ -35,7 +32,7 @@ public final class CachedDemonstration {
                 .and(BuildFingerprint.mainClasses())
                 .and(BuildFingerprint.path(CachedDemonstration.class.getResource("")))
                 .andLibraries()
-                .and(LocalDate.now(COMMUNITY_ZONE).toString());
+                .and(TestClock.START.toString());
         if ("true".equals(System.getenv("CI"))) {
             all.and(System.getProperty(
                     "hito.test.build", ProcessHandle.current().toString()));

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Instant;
+import java.sql.SQLException;
 import java.util.IdentityHashMap;
 import java.util.Map;
 import org.springframework.context.ApplicationContext;
@@ -36,8 +36,16 @@ class ClassIsolation implements TestExecutionListener {
         }
     }
 
+    /** Does the same between two tests of a class. */
+    static void restore(ApplicationContext context) throws SQLException, IOException, InterruptedException {
+        SNAPSHOTS.get(context).restore();
+    }
+
     private static void logStart(String context) throws IOException {
         Files.writeString(
-                STARTS, Instant.now() + " " + context + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+                STARTS,
+                System.getProperty("hito.test.build") + " " + context + "\n",
+                StandardOpenOption.CREATE,
+                StandardOpenOption.APPEND);
     }
 }

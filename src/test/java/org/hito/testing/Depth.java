@@ -4,26 +4,30 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The one switch for the size of exhaustive tests. {@code mvn verify} runs every kind of test at a small size, and
- * {@code mvn verify -Pthorough} runs the same assertions with all seeds, rows, roles, languages and themes.
+ * How much a build tests. {@link AtDepth} says at which depth a test runs. An exhaustive test also takes its size from here: the
+ * thorough build runs the same assertions with all seeds, rows, roles, languages and themes.
  */
-public final class Depth {
+public enum Depth {
+    /** {@code mvn verify}, for every commit. */
+    QUICK,
+    /** {@code CI=true mvn verify}, which adds one test of every slow kind. */
+    CI,
+    /** {@code mvn verify -Pthorough}, which runs everything at full size. */
+    THOROUGH;
 
-    private static final boolean THOROUGH = Boolean.getBoolean("hito.test.thorough");
-
-    private Depth() {}
+    private static final boolean FULL_SIZE = Boolean.getBoolean("hito.test.thorough");
 
     public static boolean isThorough() {
-        return THOROUGH;
+        return FULL_SIZE;
     }
 
     public static <T> T of(T quick, T thorough) {
-        return THOROUGH ? thorough : quick;
+        return FULL_SIZE ? thorough : quick;
     }
 
     /** All items in a thorough run. Otherwise at most {@code count} of them, evenly spaced and starting with the first. */
     public static <T> List<T> sample(List<T> items, int count) {
-        if (THOROUGH || items.size() <= count) {
+        if (FULL_SIZE || items.size() <= count) {
             return items;
         }
         return IntStream.range(0, count)

@@ -6,6 +6,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import org.springframework.boot.context.event.ApplicationFailedEvent;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationContextInitializer;
@@ -22,6 +23,9 @@ import org.springframework.core.env.Profiles;
  */
 @Order(Ordered.LOWEST_PRECEDENCE)
 class SharedDemonstration implements ApplicationContextInitializer<ConfigurableApplicationContext> {
+
+    /** The data are generated before the start date, so that they are in the past for every JVM that loads them. */
+    private static final Duration LEAD = Duration.ofMinutes(30);
 
     @Override
     public void initialize(ConfigurableApplicationContext context) {
@@ -51,10 +55,13 @@ class SharedDemonstration implements ApplicationContextInitializer<ConfigurableA
             }
             return;
         }
+        TestClock.runFrom(TestClock.START.minus(LEAD));
         context.addApplicationListener((ApplicationListener<ApplicationReadyEvent>) ready -> {
             try (turn;
                     Connection superuser = TestPostgres.asSuperuser(url)) {
                 kept.take(superuser, data);
+                TestClock.reset();
+                TestClock.applyTo(superuser);
             } catch (IOException | SQLException e) {
                 throw new IllegalStateException(e);
             }

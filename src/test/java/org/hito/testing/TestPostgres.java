@@ -63,6 +63,9 @@ public final class TestPostgres {
                 migrate(database(COPY + "migrating"));
                 execute("ALTER DATABASE " + COPY + "migrating RENAME TO " + TEMPLATE);
             }
+            try (Connection template = server.superuser(TEMPLATE)) {
+                TestClock.applyTo(template);
+            }
         } catch (Exception e) {
             throw new IllegalStateException(e);
         }

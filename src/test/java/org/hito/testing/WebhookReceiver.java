@@ -1,12 +1,14 @@
 package org.hito.testing;
 
 import com.standardwebhooks.Webhook;
+import com.standardwebhooks.exceptions.WebhookVerificationException;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
@@ -16,6 +18,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** A webhook receiver on the loopback address that records its requests. */
 public final class WebhookReceiver implements AutoCloseable {
+
+    private static final Duration TOLERANCE = Duration.ofMinutes(5);
 
     /** Part of the URL's path and query, like the key in a Teams URL. */
     public static final String URL_KEY = "key-in-the-url";
@@ -35,9 +39,15 @@ public final class WebhookReceiver implements AutoCloseable {
             return JsonMapper.shared().readTree(body);
         }
 
-        /** Verifies the signature and the timestamp as a real receiver does. */
+        /** Verifies the signature and the timestamp as a real receiver does. The library's own check reads the machine's clock. */
         public void verify(String secret) throws Exception {
-            new Webhook(secret).verify(body, headers);
+            long timestamp = Long.parseLong(headers.getFirst("webhook-timestamp"));
+            if (Math.abs(TestClock.now().getEpochSecond() - timestamp) > TOLERANCE.toSeconds()) {
+                throw new WebhookVerificationException("The timestamp is not current");
+            }
+            if (!new Webhook(secret).sign(id(), timestamp, body).equals(headers.getFirst("webhook-signature"))) {
+                throw new WebhookVerificationException("The signature does not match");
+            }
         }
     }
 
