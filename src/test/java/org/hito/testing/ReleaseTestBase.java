@@ -3,6 +3,8 @@ package org.hito.testing;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.sql.SQLException;
 import java.util.Map;
 import java.util.TreeMap;
 import org.hito.creation.phase.CreationScene;
@@ -14,12 +16,13 @@ import org.hito.workflow.engine.ShippedModels;
 import org.junit.jupiter.api.BeforeEach;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.context.ApplicationContext;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
  * The base class of tests that activate a release: a set of BPMN models, forms and decision tables that a chamber has
- * customised. Hito's standard models are active again before each test.
+ * customised. A test that follows an activation starts with a new installation.
  */
 @HitoTest
 public abstract class ReleaseTestBase {
@@ -48,10 +51,14 @@ public abstract class ReleaseTestBase {
     @Autowired
     private TransactionTemplate transaction;
 
+    @Autowired
+    private ApplicationContext context;
+
+    /** Restoring the new installation is much faster than deploying the standard models again. */
     @BeforeEach
-    protected void restoreStandardRelease() {
+    protected void restoreStandardRelease() throws SQLException, IOException, InterruptedException {
         if (!releases.active().isStandard()) {
-            activate(Map.of());
+            ClassIsolation.restore(context);
         }
     }
 

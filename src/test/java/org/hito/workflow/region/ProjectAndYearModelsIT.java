@@ -28,6 +28,8 @@ import org.hito.project.register.Gate;
 import org.hito.project.register.ProjectStatus;
 import org.hito.project.register.Projects;
 import org.hito.testing.Answer;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.hito.testing.ReleaseTestBase;
 import org.hito.workflow.task.FormCommands;
 import org.junit.jupiter.api.AfterEach;
@@ -40,6 +42,7 @@ import org.springframework.beans.factory.annotation.Autowired;
  * Tests that projects and operating years follow their BPMN models, whether those are customised, come from an earlier
  * version of Hito, or are a mix of both.
  */
+@AtDepth(Depth.CI)
 class ProjectAndYearModelsIT extends ReleaseTestBase {
 
     private static final String RELEASED = "src/test/resources/released/18e81ffd/region";
@@ -107,7 +110,7 @@ class ProjectAndYearModelsIT extends ReleaseTestBase {
         UUID project = propose(stage);
         work(stage, "decide-gate", "screen-project", "decide-gate", "formulate-project");
 
-        restoreStandardRelease();
+        activate(Map.of());
         work(stage, "decide-gate", "report-progress", "decide-gate", "report-results", "decide-gate");
 
         assertThat(projects.get(project).status()).isEqualTo(ProjectStatus.CLOSED);
