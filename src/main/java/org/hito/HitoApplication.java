@@ -6,6 +6,9 @@ import org.springframework.boot.autoconfigure.SpringBootApplication;
 @SpringBootApplication
 public class HitoApplication {
     public static void main(String[] args) {
+        if (AsciiClassPath.relaunch(HitoApplication.class, args)) {
+            return;
+        }
         HitoCommandLine.run(System.out, System.err, args).ifPresent(System::exit);
         SpringApplication.run(HitoApplication.class, args);
     }

@@ -23,26 +23,38 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.util.FileSystemUtils;
 
-/** Starts the packaged jar, directly and through the start script of the service. */
+/** Starts the packaged jar, directly and through the start script of the service, in a folder with an accent and a space. */
+@AtDepth(Depth.CI)
 class JarIT {
 
     private static final Pattern STYLE = Pattern.compile("<link [^>]*href=\"([^\"]+\\.css[^\"]*)\"");
 
     private final HttpClient http = HttpClient.newHttpClient();
 
-    @TempDir
-    Path folder;
+    private Path folder;
+    private Path jar;
+
+    @BeforeEach
+    void install(@TempDir Path temporary) throws IOException {
+        folder = Files.createDirectory(temporary.resolve("Cámara de Comercio"));
+        jar = Files.copy(Server.JAR, folder.resolve("hito.jar"));
+    }
 
     @Test
     void emptyInstallationStartsAndPointsToTheFirstAdministratorPage() throws IOException, InterruptedException {
         Path data = folder.resolve("data");
-        List<String> settings = List.of("--spring.profiles.active=own");
-        try (Server server = Depth.isThorough() ? Server.jar(data, settings) : Server.quickJar(data, settings)) {
+        Path models = folder.resolve("modelos de la región");
+        FileSystemUtils.copyRecursively(Path.of("src/test/resources/region"), models);
+        List<String> settings = List.of("--spring.profiles.active=own", "--hito.models-dir=" + models);
+        try (Server server =
+                Depth.isThorough() ? Server.jar(jar, data, settings) : Server.quickJar(jar, data, settings)) {
             HttpResponse<String> page = get(server, "/first-administrator", "es");
             assertThat(page.statusCode()).isEqualTo(200);
             assertThat(page.body()).contains("first-administrator.token").doesNotContain("??");
@@ -60,8 +72,8 @@ class JarIT {
 
     @Test
     void its_licence_notices_name_every_library_in_it() throws IOException {
-        try (JarFile jar = new JarFile(Server.JAR.toFile())) {
-            byte[] notices = jar.getInputStream(jar.getEntry("META-INF/THIRD-PARTY-NOTICES.txt"))
+        try (JarFile content = new JarFile(jar.toFile())) {
+            byte[] notices = content.getInputStream(content.getEntry("META-INF/THIRD-PARTY-NOTICES.txt"))
                     .readAllBytes();
             List<String> named = Pattern.compile("=\n[^ \n]+:(\\S+) (\\S+)\n")
                     .matcher(new String(notices, StandardCharsets.UTF_8))
@@ -69,7 +81,7 @@ class JarIT {
                     .map(it -> it.group(1) + "-" + it.group(2))
                     .toList();
             // The plugin that builds the jar adds jarmode-tools, a part of Spring Boot.
-            assertThat(jar.stream()
+            assertThat(content.stream()
                             .map(JarEntry::getName)
                             .filter(it -> it.matches("BOOT-INF/lib/.+") && !it.contains("spring-boot-jarmode-tools")))
                     .isNotEmpty()
@@ -89,12 +101,14 @@ class JarIT {
                         "JAVA_HOME",
                         System.getProperty("java.home"),
                         "HITO_JAR",
-                        Server.JAR.toString(),
+                        jar.toString(),
                         "HITO_READY",
                         ready.toString(),
                         // with -Xshare:on, the JVM fails if it cannot use the archive
                         "HITO_JAVA",
                         "-Xshare:on -XX:TieredStopAtLevel=1"));
+        // as under cron, which sets no locale
+        script.environment().keySet().removeIf(it -> it.equals("LANG") || it.startsWith("LC_"));
         Set<FileTime> archived = new HashSet<>();
         for (int run = 0; run < 2; run++) {
             Process process = script.start();
@@ -113,7 +127,7 @@ class JarIT {
 
     /** The first run unpacks the jar and archives its classes. The second one starts from that archive. */
     @Test
-    @EnabledIf("org.hito.testing.Depth#isThorough")
+    @AtDepth(Depth.THOROUGH)
     void serviceStartsTwiceWithItsClassArchive() throws IOException, InterruptedException {
         Path data = folder.resolve("served");
         for (int run = 0; run < 2; run++) {

@@ -95,10 +95,10 @@ final class Server implements AutoCloseable {
     }
 
     /** With JVM options that make the start cheap, for tests that measure nothing. */
-    static Server quickJar(Path data, List<String> settings) throws IOException, InterruptedException {
+    static Server quickJar(Path jar, Path data, List<String> settings) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(ChildJvm.QUICK);
         command.add(0, java());
-        command.addAll(List.of("-jar", JAR.toString()));
+        command.addAll(List.of("-jar", jar.toString()));
         return hito(command, data, settings);
     }
 
