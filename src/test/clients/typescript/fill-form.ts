@@ -53,7 +53,7 @@ async function invent(field: Field, upload?: Upload): Promise<unknown> {
     case "number":
       return rules.min ?? 1;
     case "datetime":
-      return new Date().toISOString().slice(0, 10);
+      return new Date().toLocaleDateString("en-CA", { timeZone: "America/Bogota" });
     case "select":
     case "radio":
       return field.values?.[0].value;

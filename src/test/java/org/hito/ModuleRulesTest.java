@@ -10,11 +10,13 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import java.io.IOException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.platform.SystemTime;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.hito.testing.MainClasses;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -65,7 +67,7 @@ class ModuleRulesTest {
 
     /** Spring Modulith's own check of the same rules takes minutes on this many classes. */
     @Test
-    @EnabledIf("org.hito.testing.Depth#isThorough")
+    @AtDepth(Depth.THOROUGH)
     void springModulithAgrees() {
         ApplicationModules.of(HitoApplication.class).verify();
     }
@@ -150,12 +152,14 @@ class ModuleRulesTest {
     }
 
     @Test
-    void onlyThePlatformReadsTheSystemClock() {
+    void onlyOneClassReadsTheMachinesClock() {
         noClasses()
                 .that()
-                .resideOutsideOfPackages("org.hito.platform..")
+                .doNotBelongToAnyOf(SystemTime.class)
                 .should()
                 .callMethod(java.time.Instant.class, "now")
+                .orShould()
+                .callMethod(java.time.Clock.class, "systemUTC")
                 .orShould()
                 .callMethod(java.time.LocalDate.class, "now")
                 .orShould()

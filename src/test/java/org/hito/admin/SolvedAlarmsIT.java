@@ -23,8 +23,10 @@ import org.hito.command.None;
 import org.hito.identity.People;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
 import org.hito.testing.Community;
 import org.hito.testing.DemoTest;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -33,6 +35,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** Checks that the start page shows only the last few resolved tampering alarms, until the user dismisses them. */
 @DemoTest
+@AtDepth(Depth.CI)
 class SolvedAlarmsIT {
 
     @Autowired

@@ -19,7 +19,9 @@ import org.hito.form.FormInvalid;
 import org.hito.identity.People;
 import org.hito.initiative.Phase;
 import org.hito.testing.Answer;
+import org.hito.testing.AtDepth;
 import org.hito.testing.ChangedProcess;
+import org.hito.testing.Depth;
 import org.hito.testing.ReleaseTestBase;
 import org.hito.workflow.history.HistoryCheck;
 import org.hito.workflow.logic.ChangedPhase;
@@ -33,6 +35,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
 
 /** Checks that a failed process task blocks nothing else, and that an administrator can retry, reassign or skip it. */
+@AtDepth(Depth.CI)
 class StepIncidentsIT extends ReleaseTestBase {
 
     private static final JsonMapper JSON = JsonMapper.shared();

@@ -26,7 +26,9 @@ import org.hito.finance.MoneyScene;
 import org.hito.testing.Answer;
 import org.hito.testing.Api;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
 import org.hito.testing.Community;
+import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Named;
@@ -50,6 +52,7 @@ import tools.jackson.databind.json.JsonMapper;
  * only its history remains.
  */
 @HitoTest
+@AtDepth(Depth.CI)
 class EveryRecordTypeTest {
 
     private static final String GROUNDS = "Error de digitación.";

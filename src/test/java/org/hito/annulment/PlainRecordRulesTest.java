@@ -9,6 +9,8 @@ import org.hito.audit.RecordCheck;
 import org.hito.creation.phase.CreationScene;
 import org.hito.finance.MoneyScene;
 import org.hito.firms.event.EventSample;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
 import org.hito.workflow.engine.Processes;
 import org.junit.jupiter.api.AfterEach;
@@ -23,6 +25,7 @@ import tools.jackson.databind.JsonNode;
  * {@link EveryRecordTypeTest} covers the common rules.
  */
 @HitoTest
+@AtDepth(Depth.CI)
 class PlainRecordRulesTest {
 
     private static final Map<String, Object> GROUNDS = Map.of("grounds", MoneyScene.GROUNDS);

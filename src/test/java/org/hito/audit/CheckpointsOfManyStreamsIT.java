@@ -17,6 +17,8 @@ import java.util.stream.LongStream;
 import org.hito.audit.AuditLogVerifier.Flaw;
 import org.hito.audit.AuditLogVerifier.Problem;
 import org.hito.audit.AuditLogVerifier.Verdict;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -26,6 +28,7 @@ import tools.jackson.databind.json.JsonMapper;
  * Repeats the tests of the audit log's signed checkpoints with many audit streams (hash chains). It also checks that an
  * incremental checkpoint does not grow with the number of streams.
  */
+@AtDepth(Depth.THOROUGH)
 class CheckpointsOfManyStreamsIT extends CheckpointsTest {
 
     private static final int MANY = 60;

@@ -7,7 +7,9 @@ import java.sql.SQLException;
 import java.util.Collection;
 import java.util.List;
 import javax.sql.DataSource;
+import org.hito.testing.AtDepth;
 import org.hito.testing.DemoTest;
+import org.hito.testing.Depth;
 import org.hito.testing.TestPostgres;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,6 +24,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** Checks that the database's owner cannot hide a change by disguising it as something that the comparisons ignore. */
 @DemoTest
+@AtDepth(Depth.CI)
 class DisguisedTamperingIT {
 
     @Autowired
@@ -44,7 +47,7 @@ class DisguisedTamperingIT {
                 """,
                 """
                 earlier-days
-                UPDATE past_begin SET at = now()
+                UPDATE past_begin SET at = past_change()
                 """,
                 """
                 contribution
@@ -58,14 +61,14 @@ class DisguisedTamperingIT {
                 CREATE TEMPORARY TABLE changed AS SELECT m.* FROM initiative_milestone m WHERE status = 'PENDING'
                   AND initiative NOT IN (SELECT initiative FROM initiative_plan_change UNION SELECT initiative FROM creation_arrival) LIMIT 1
                 UPDATE initiative_milestone m SET planned = m.planned + 400 FROM changed c WHERE c.initiative = m.initiative AND c.phase = m.phase
-                INSERT INTO initiative_plan_change (initiative, phase, day_before, day_after, at) SELECT initiative, phase, planned, planned + 400, now() FROM changed
+                INSERT INTO initiative_plan_change (initiative, phase, day_before, day_after, at) SELECT initiative, phase, planned, planned + 400, past_change() FROM changed
                 """,
                 """
                 initiative
                 CREATE TEMPORARY TABLE changed AS SELECT id, director FROM initiative
                   WHERE id NOT IN (SELECT initiative FROM creation_arrival) LIMIT 1
                 UPDATE initiative_milestone SET planned = planned + 400 WHERE initiative IN (SELECT id FROM changed)
-                INSERT INTO creation_arrival (initiative, brought_by, brought_at, confirmation) SELECT id, director, now(), 'NONE' FROM changed
+                INSERT INTO creation_arrival (initiative, brought_by, brought_at, confirmation) SELECT id, director, past_change(), 'NONE' FROM changed
                 """,
                 """
                 resolution

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.UUID;
 import org.hito.audit.Comparison.Row;
 import org.hito.audit.search.AuditSearchIndex;
+import org.hito.testing.AtDepth;
 import org.hito.testing.DemoTest;
 import org.hito.testing.Depth;
 import org.hito.testing.TestPostgres;
@@ -23,6 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Checks that a page reads only the relevant entries of a long audit stream, with the same result as reading all of them. */
 @DemoTest
+@AtDepth(Depth.CI)
 class LongHistoriesIT {
 
     private static final int PAGES_OF_KIND = Depth.of(1, 2);

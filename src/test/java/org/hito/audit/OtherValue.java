@@ -24,7 +24,7 @@ final class OtherValue {
             case "uuid" -> "md5(coalesce(%s::text, '') || %d)::uuid".formatted(column, by);
             case "date" -> "coalesce(%s, '2026-01-01') - %d".formatted(column, 1 + by % 400);
             case "timestamp with time zone" ->
-                "coalesce(%s, now()) - interval '%d minutes'".formatted(column, 1 + by % 99_999);
+                "coalesce(%s, past_change()) - interval '%d minutes'".formatted(column, 1 + by % 99_999);
             case "jsonb" -> "jsonb_build_array(%s, %d)".formatted(column, by);
             case "text[]" -> "array_append(%s, 'x%d')".formatted(column, by);
             default -> "coalesce(%s, 0) + %d".formatted(column, 1 + by % 9);

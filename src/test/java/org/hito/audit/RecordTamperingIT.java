@@ -29,6 +29,7 @@ import org.hito.history.DifferenceFormatter;
 import org.hito.platform.past.AsOfReader;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
 import org.hito.testing.DemoTest;
 import org.hito.testing.Depth;
 import org.hito.testing.TestPostgres;
@@ -48,6 +49,7 @@ import org.springframework.transaction.support.TransactionTemplate;
  * is undone before the next.
  */
 @DemoTest
+@AtDepth(Depth.CI)
 class RecordTamperingIT {
 
     private static final int SHARED = 5;
@@ -379,7 +381,7 @@ class RecordTamperingIT {
             business_need | said_on = said_on - 9, source = 'OTHER' | true | need day
             creation_hold | since = since - interval '9 days' | true | initiative heldAt
             council_opinion | grounds = 'Nada' | opinion IS NULL AND grounds IS NULL | opinion grounds
-            council_round_seat | recused_at = now() | recusal IS NULL | recusal recusedAt
+            council_round_seat | recused_at = past_change() | recusal IS NULL | recusal recusedAt
             operation_founding | done_at = opened_at - interval '9 days' | done_at < opened_at + interval '1 second' | initiative foundedAt
             project | working_group = id | true | project workingGroup
             initiative_plan_change | person = (SELECT id FROM person WHERE username = 'admin') | true | milestone actor
@@ -387,7 +389,7 @@ class RecordTamperingIT {
             business_answer | kind = 'PROJECT' | kind = 'SERVICE' | need kind
             business_answer | service = NULL | service IS NOT NULL | need about
             business_answer | person = (SELECT id FROM person WHERE username = 'admin') | true | need actor
-            initiative_milestone | decided = now() | status = 'PENDING' | milestone decidedAt
+            initiative_milestone | decided = past_change() | status = 'PENDING' | milestone decidedAt
             council_session | officers = replace(officers, 'CHAIR', 'SECRETARY') | status = 'CLOSED' | session officers
             council_session | grounds = 'Nada' | status = 'CLOSED' | session grounds
             council_session | ended_by = (SELECT id FROM person WHERE username = 'admin') | status = 'CLOSED' | session actor

@@ -17,6 +17,9 @@ import org.hito.platform.backup.BackupManifest;
 import org.hito.platform.backup.DatabaseOwnerCredentials;
 import org.hito.platform.backup.LoadBackup;
 import org.hito.platform.backup.TakeBackup;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
+import org.hito.testing.TestClock;
 import org.hito.testing.TestPostgres;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -26,6 +29,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** Checks that a backup taken under load restores an audit log that matches its checkpoints and records the restore. */
+@AtDepth(Depth.THOROUGH)
 class RestoredAuditLogIT {
 
     @TempDir
@@ -85,10 +89,7 @@ class RestoredAuditLogIT {
                 .contains(contents.checkpoint())
                 .allMatch(it -> it <= contents.checkpoint() || it > last)
                 .anyMatch(it -> it > last);
-        assertThat(new Restorations(
-                                new org.springframework.jdbc.core.JdbcTemplate(source),
-                                json(),
-                                java.time.Clock.systemUTC())
+        assertThat(new Restorations(new org.springframework.jdbc.core.JdbcTemplate(source), json(), TestClock.running())
                         .recent())
                 .singleElement()
                 .satisfies(it -> {

@@ -21,6 +21,7 @@ import org.hito.audit.AuditLogVerifier.Verdict;
 import org.hito.audit.commit.CachedSigningKey;
 import org.hito.platform.ActingUser;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
 import org.hito.testing.DemoTest;
 import org.hito.testing.Depth;
 import org.hito.testing.TestPostgres;
@@ -43,6 +44,7 @@ import tools.jackson.databind.json.JsonMapper;
  * rolled back, so that few checks cover them all.
  */
 @DemoTest
+@AtDepth(Depth.CI)
 class ThousandChangesIT {
 
     /** The minimum. Changes are made in rounds, and a single round has many of them. */

@@ -2,12 +2,11 @@ package org.hito.bench;
 
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.hito.testing.TestClock;
 import org.springframework.web.util.HtmlUtils;
 
 /** Generates the URLs that a page's filters lead to, one field at a time, because no link leads to them. */
@@ -52,7 +51,7 @@ final class Filters {
     private static Stream<String> entered(MatchResult input) {
         return switch (attribute(input, "type").orElse("text")) {
             case "checkbox", "radio" -> attribute(input, "value").stream();
-            case "date" -> Stream.of(LocalDate.now(ZoneOffset.UTC).minusYears(1).toString());
+            case "date" -> Stream.of(TestClock.today().minusYears(1).toString());
             case "text", "search" -> Stream.of(WORD);
             default -> Stream.empty();
         };

@@ -1,7 +1,5 @@
 package org.hito.bench;
 
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -15,6 +13,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.hito.bench.data.GrowingPages.Page;
+import org.hito.testing.TestClock;
 import org.springframework.web.util.HtmlUtils;
 
 /**
@@ -82,7 +81,7 @@ public final class Links {
                 opened.merge(kind, 1, Integer::sum);
                 found.add(new Page(name, name + " " + kind, path));
                 if (page.get().contains(ASKS_FOR_DAY) && !path.contains("?")) {
-                    ahead.add(path + "?at=" + LocalDate.now(ZoneOffset.UTC).minusDays(2));
+                    ahead.add(path + "?at=" + TestClock.today().minusDays(2));
                 }
                 LINK.matcher(page.get()).results().forEach(it -> ahead.add(HtmlUtils.htmlUnescape(it.group(1))));
             }

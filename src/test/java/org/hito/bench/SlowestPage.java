@@ -3,8 +3,6 @@ package org.hito.bench;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.time.Duration;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -18,6 +16,7 @@ import org.hito.bench.data.GrowingPages;
 import org.hito.bench.data.GrowingPages.Page;
 import org.hito.platform.database.ServedDatabase;
 import org.hito.platform.database.TestServer;
+import org.hito.testing.TestClock;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
@@ -54,7 +53,7 @@ final class SlowestPage {
     private SlowestPage() {}
 
     private static String earlier() {
-        return AT + LocalDate.now(ZoneOffset.UTC).minusMonths(6);
+        return AT + TestClock.today().minusMonths(6);
     }
 
     static void measure(Table table, Server large, Path data) throws Exception {

@@ -25,6 +25,8 @@ import org.hito.onboarding.SixYearCluster;
 import org.hito.platform.CommunityCalendar;
 import org.hito.testing.Api;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -42,6 +44,7 @@ import tools.jackson.databind.JsonNode;
  */
 @ExtendWith(Browsers.class)
 @MailTest
+@AtDepth(Depth.THOROUGH)
 class AnotherChamberIT {
 
     private static final String PASSWORD = "cuatro hitos en marcha";

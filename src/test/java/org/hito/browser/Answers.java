@@ -3,6 +3,7 @@ package org.hito.browser;
 import com.microsoft.playwright.options.FilePayload;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.hito.testing.TestClock;
 
 /** Fills in forms with whatever answers are needed to continue. */
 final class Answers {
@@ -18,8 +19,7 @@ final class Answers {
      */
     private static final String ANSWER =
             """
-            () => {
-              const today = new Date().toISOString().slice(0, 10);
+            today => {
               for (const field of document.querySelectorAll('#form-fields [aria-required=true]:not([role]):not([type=file])')) {
                 const wrong = field.getAttribute('aria-invalid') === 'true';
                 if (field.type === 'checkbox') { field.checked = true; continue; }
@@ -58,7 +58,7 @@ final class Answers {
 
     /** Fills in the remaining required fields, and uploads files where they are missing. */
     static void answer(Visitor visitor) {
-        visitor.page.evaluate(ANSWER);
+        visitor.page.evaluate(ANSWER, TestClock.today().toString());
         // A file is saved immediately, which removes its field from this selection.
         List<String> asking = visitor
                 .page

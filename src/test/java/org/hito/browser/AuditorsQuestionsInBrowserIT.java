@@ -17,6 +17,8 @@ import org.hito.journey.ApiClient;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Sha256;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -35,6 +37,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 @BrowserTest
 @TestInstance(Lifecycle.PER_CLASS)
+@AtDepth(Depth.THOROUGH)
 class AuditorsQuestionsInBrowserIT {
 
     private static final int MOST = 3;

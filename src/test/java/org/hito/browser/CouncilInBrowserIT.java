@@ -9,6 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.hito.browser.Visitor.Screen;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -23,6 +25,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
  */
 @BrowserTest
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@AtDepth(Depth.CI)
 class CouncilInBrowserIT {
 
     @LocalServerPort

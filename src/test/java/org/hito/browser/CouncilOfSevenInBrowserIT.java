@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -16,6 +15,9 @@ import org.hito.council.minutes.MinutesPdfText;
 import org.hito.creation.phase.CreationScene;
 import org.hito.platform.MovableClock;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
+import org.hito.testing.TestClock;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -29,6 +31,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
  * lacks a quorum. The minutes record this and are signed twice.
  */
 @BrowserTest
+@AtDepth(Depth.THOROUGH)
 class CouncilOfSevenInBrowserIT {
 
     @LocalServerPort
@@ -202,7 +205,7 @@ class CouncilOfSevenInBrowserIT {
         visitor.page.fill("textarea[name='conditions[0].text']", text);
         visitor.page.fill(
                 "input[name='conditions[0].due']",
-                LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC)
+                LocalDate.ofInstant(clock.instant(), TestClock.ZONE)
                         .plusDays(60)
                         .toString());
         cast(member);

@@ -12,6 +12,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.hito.testing.ReleaseTestBase;
 import org.hito.workflow.engine.Models;
 import org.junit.jupiter.api.Test;
@@ -26,6 +28,7 @@ import org.springframework.beans.factory.annotation.Autowired;
  * are readable.
  */
 @ExtendWith(Browsers.class)
+@AtDepth(Depth.THOROUGH)
 class DiagramsIT extends ReleaseTestBase {
 
     private static final String START = "StartEvent_InitiativeRegistered";

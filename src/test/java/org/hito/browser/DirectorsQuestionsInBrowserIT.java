@@ -8,6 +8,8 @@ import java.util.List;
 import org.hito.browser.Visitor.Screen;
 import org.hito.platform.MovableClock;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -18,6 +20,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
  * start page or within three clicks of it.
  */
 @BrowserTest
+@AtDepth(Depth.THOROUGH)
 class DirectorsQuestionsInBrowserIT {
 
     @LocalServerPort
@@ -36,7 +39,7 @@ class DirectorsQuestionsInBrowserIT {
             List<String> late = jdbc.queryForList(
                     """
                     SELECT i.name FROM initiative i JOIN initiative_milestone m ON m.initiative = i.id AND m.phase = i.phase
-                    WHERE i.demo AND i.status = 'IN_CREATION' AND m.planned < current_date + 25
+                    WHERE i.demo AND i.status = 'IN_CREATION' AND m.planned < CAST(past_change() AT TIME ZONE 'America/Bogota' AS date) + 25
                     """,
                     String.class);
             director.open("/");

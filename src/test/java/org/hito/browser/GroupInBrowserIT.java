@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.hito.browser.Visitor.Screen;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -11,6 +13,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Tests a working group's pages: it is formed, works on its own project only, and is changed and closed. */
 @BrowserTest
+@AtDepth(Depth.THOROUGH)
 class GroupInBrowserIT {
 
     private static final String SEND = "form:has(#form-fields) button[value=complete]";

@@ -9,6 +9,7 @@ import java.util.List;
 import org.hito.browser.Visitor.Screen;
 import org.hito.dashboard.help.Guide;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -18,6 +19,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Checks each guide and the page that its screenshot shows. With {@code -Ddocs.write=true} it takes the screenshots again. */
 @BrowserTest
+@AtDepth(Depth.CI)
 class HelpPagesIT {
 
     private static final Path IMAGES = Path.of("src/main/frontend/img");

@@ -8,6 +8,8 @@ import com.microsoft.playwright.options.ColorScheme;
 import java.util.List;
 import org.hito.browser.Visitor.Screen;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,6 +18,7 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 @BrowserTest
+@AtDepth(Depth.CI)
 class HomeInBrowserIT {
 
     @LocalServerPort

@@ -11,6 +11,8 @@ import org.hito.browser.Visitor.Screen;
 import org.hito.onboarding.SixYearCluster;
 import org.hito.platform.CommunityCalendar;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -21,6 +23,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
  * and confirming.
  */
 @BrowserTest
+@AtDepth(Depth.THOROUGH)
 class ImportInBrowserIT {
 
     private static final String CONTINUE = "main button.btn-primary";

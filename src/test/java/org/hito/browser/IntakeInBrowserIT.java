@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Locator;
 import org.hito.browser.Visitor.Screen;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -12,6 +14,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Tests the multi-step project proposal form: input is preserved, and errors link to their step. */
 @BrowserTest
+@AtDepth(Depth.CI)
 class IntakeInBrowserIT {
 
     private static final String NEXT = ".is-current .hf-step-ways .btn-primary";

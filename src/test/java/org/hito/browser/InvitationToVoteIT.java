@@ -15,6 +15,8 @@ import org.hito.notification.Mailbox;
 import org.hito.notification.NotificationSettings;
 import org.hito.platform.MovableClock;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -26,6 +28,7 @@ import org.springframework.boot.test.web.server.LocalServerPort;
  */
 @ExtendWith(Browsers.class)
 @MailTest
+@AtDepth(Depth.THOROUGH)
 class InvitationToVoteIT {
 
     @LocalServerPort

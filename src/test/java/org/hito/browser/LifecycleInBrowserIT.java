@@ -17,7 +17,10 @@ import org.hito.council.round.Condition;
 import org.hito.council.rule.Vote;
 import org.hito.platform.MovableClock;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
 import org.hito.testing.Community;
+import org.hito.testing.Depth;
+import org.hito.testing.TestClock;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -28,6 +31,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
  * council's votes.
  */
 @BrowserTest
+@AtDepth(Depth.THOROUGH)
 class LifecycleInBrowserIT {
 
     private static final String NAME = "Aguacate de exportación";
@@ -113,7 +117,7 @@ class LifecycleInBrowserIT {
                 Answers.submit(director, "button[name=_action][value=complete]");
             }
         }
-        LocalDate due = LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC).plusDays(40);
+        LocalDate due = LocalDate.ofInstant(clock.instant(), TestClock.ZONE).plusDays(40);
         approveOn(name, List.of(new Condition("Firmar el convenio", due), new Condition("Sumar una universidad", due)));
 
         String task = one(

@@ -6,7 +6,9 @@ import com.microsoft.playwright.Page;
 import java.util.regex.Pattern;
 import org.hito.browser.Visitor.Screen;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
 import org.hito.testing.DemoTest;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +20,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 /** Tests the list component that many pages share, in a phone browser and without JavaScript. */
 @DemoTest
 @ExtendWith(Browsers.class)
+@AtDepth(Depth.CI)
 class ListsIT {
 
     /** What a 390 by 844 phone shows below the browser's own bars. */

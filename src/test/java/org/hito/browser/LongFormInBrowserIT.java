@@ -6,6 +6,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.hito.browser.Visitor.Screen;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -16,6 +18,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
  * leads back to its step.
  */
 @BrowserTest
+@AtDepth(Depth.THOROUGH)
 class LongFormInBrowserIT {
 
     private static final String NEXT = ".is-current .hf-step-ways .btn-primary";

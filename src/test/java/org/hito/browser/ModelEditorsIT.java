@@ -9,6 +9,8 @@ import java.nio.file.Files;
 import java.util.Map;
 import java.util.Set;
 import org.hito.modelling.release.ModelRelease;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.hito.testing.ReleaseTestBase;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -20,6 +22,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * security policy, whose violations fail {@link Visitor#mustBeSound}.
  */
 @ExtendWith(Browsers.class)
+@AtDepth(Depth.CI)
 class ModelEditorsIT extends ReleaseTestBase {
 
     private static final String PROCESS = "bpmn/creation/phase-strategy.bpmn";

@@ -9,7 +9,9 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.journey.ApiClient;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
 import org.hito.testing.DemoTest;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,6 +22,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Follows the navigation as each role. Every link must open a page with content. */
 @DemoTest
+@AtDepth(Depth.THOROUGH)
 class NavigationIT {
 
     @LocalServerPort

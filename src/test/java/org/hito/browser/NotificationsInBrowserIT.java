@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Map;
 import org.hito.browser.Visitor.Screen;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -12,6 +14,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Reads a mail, follows its link and chooses notification preferences in a browser. */
 @BrowserTest
+@AtDepth(Depth.CI)
 class NotificationsInBrowserIT {
 
     @LocalServerPort
@@ -64,7 +67,7 @@ class NotificationsInBrowserIT {
     @Test
     void demoOutboxHasNoNotificationOlderThan120Days() {
         assertThat(jdbc.queryForObject(
-                        "SELECT count(*) FROM notification_outbox WHERE at < now() - interval '120 days'",
+                        "SELECT count(*) FROM notification_outbox WHERE at < past_change() - interval '120 days'",
                         Integer.class))
                 .isZero();
     }

@@ -13,6 +13,8 @@ import org.hito.creation.phase.CreationScene;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ReleaseStatus;
 import org.hito.testing.Answer;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.hito.testing.ReleaseTestBase;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -23,6 +25,7 @@ import org.springframework.beans.factory.annotation.Autowired;
  * running instances, with no restart and no file access.
  */
 @ExtendWith(Browsers.class)
+@AtDepth(Depth.THOROUGH)
 class OwnProcessIT extends ReleaseTestBase {
 
     private static final String REVIEW = "Revisión jurídica";

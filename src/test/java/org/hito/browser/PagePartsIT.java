@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.browser.Visitor.Screen;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +21,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Tests the collapsible sections of an initiative's pages in a browser. */
 @BrowserTest
+@AtDepth(Depth.THOROUGH)
 class PagePartsIT {
 
     private static final int PHONE_HEIGHT = 844;

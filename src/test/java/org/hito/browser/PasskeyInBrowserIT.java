@@ -15,6 +15,8 @@ import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.identity.TestPeople;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -26,6 +28,7 @@ import org.springframework.test.web.servlet.MockMvc;
 /** A user creates a passkey, signs in with it and loses the device, which Chromium simulates. */
 @ExtendWith(Browsers.class)
 @HitoTest
+@AtDepth(Depth.CI)
 class PasskeyInBrowserIT {
 
     private static final String PASSWORD = "cuatro hitos en marcha";

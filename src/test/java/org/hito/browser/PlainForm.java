@@ -5,14 +5,13 @@ import java.net.URLEncoder;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.attoparser.dom.Element;
+import org.hito.testing.TestClock;
 import org.springframework.util.LinkedMultiValueMap;
 import org.springframework.util.MultiValueMap;
 import org.springframework.web.util.HtmlUtils;
@@ -71,7 +70,7 @@ final class PlainForm {
                                 .filter(it -> !it.isEmpty())
                                 .findFirst()
                                 .orElseThrow();
-                    case "date" -> LocalDate.now(ZoneOffset.UTC).toString();
+                    case "date" -> TestClock.today().toString();
                     case "file" -> Answers.PDF.name;
                     default ->
                         element.hasAttribute("inputmode")

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Map;
 import org.hito.browser.Visitor.Screen;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -12,6 +14,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Runs a project and its money from idea to closing through the pages alone. It is sent back once and put on hold once. */
 @BrowserTest
+@AtDepth(Depth.THOROUGH)
 class ProjectInBrowserIT {
 
     private static final String NAME = "Laboratorio compartido de ensayos";

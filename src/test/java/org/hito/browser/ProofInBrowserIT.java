@@ -12,6 +12,8 @@ import org.hito.assurance.proof.UnpackedProof;
 import org.hito.browser.Visitor.Screen;
 import org.hito.platform.Sha256;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -23,6 +25,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
  * that the HTML page inside it verifies it offline.
  */
 @BrowserTest
+@AtDepth(Depth.THOROUGH)
 class ProofInBrowserIT {
 
     private static final double PATIENCE = 120_000;

@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
 import org.hito.modelling.release.ModelRelease;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.hito.testing.ReleaseTestBase;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(Browsers.class)
+@AtDepth(Depth.CI)
 class ReleaseChangesIT extends ReleaseTestBase {
 
     private static final String PHASE = "bpmn/creation/phase-strategy.bpmn";

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.hito.browser.Visitor.Screen;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -15,6 +17,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
  * browser.
  */
 @BrowserTest
+@AtDepth(Depth.THOROUGH)
 class RolesInBrowserIT {
 
     @LocalServerPort

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Locator;
 import org.hito.browser.Visitor.Screen;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -15,6 +17,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
  * show of hands, counting, closing, and signing the minutes twice.
  */
 @BrowserTest
+@AtDepth(Depth.CI)
 class SessionInBrowserIT {
 
     @LocalServerPort

@@ -22,6 +22,8 @@ import org.hito.council.session.SessionClient;
 import org.hito.identity.People;
 import org.hito.platform.MovableClock;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -34,6 +36,7 @@ import tools.jackson.databind.node.ObjectNode;
  * others vote through the REST API. The minutes must match what happened.
  */
 @BrowserTest
+@AtDepth(Depth.THOROUGH)
 class SessionOfTenInBrowserIT {
 
     private static final int SEATS = 5;

@@ -28,6 +28,7 @@ import org.hito.platform.CurrentUser;
 import org.hito.spreadsheet.upload.Upload;
 import org.hito.spreadsheet.upload.UploadedFile;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
 import org.hito.testing.DemoTest;
 import org.hito.testing.Depth;
 import org.junit.jupiter.api.AfterEach;
@@ -48,6 +49,7 @@ import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandl
  */
 @DemoTest
 @ExtendWith(Browsers.class)
+@AtDepth(Depth.CI)
 class SoundPagesIT {
 
     private static final String FILTER = System.getProperty("hito.test.pages", "");
@@ -311,7 +313,10 @@ class SoundPagesIT {
         see(pages, "chair", "/minutes");
         see(pages, "secretary", "/bodies");
         see(pages, "admin", "/", "/bodies", "/people", "/people/new", "/people?q=nadie");
-        see(pages, "auditor", "/people?at=" + id("SELECT (current_date - 40)::text"));
+        see(
+                pages,
+                "auditor",
+                "/people?at=" + id("SELECT (CAST(past_change() AT TIME ZONE 'America/Bogota' AS date) - 40)::text"));
         see(pages, "admin", "/invitations", "/invitations/new", "/invitations/lists", "/me/passkeys");
         see(pages, "admin", "/people/" + id("SELECT id::text FROM person WHERE username = 'chair'"));
         see(pages, "admin", "/people/" + id("SELECT id::text FROM person WHERE username = 'chair'") + "/erasure");

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import org.hito.browser.Visitor.Screen;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -16,6 +18,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 
 /** A director works on a task in the browser. */
 @BrowserTest
+@AtDepth(Depth.QUICK)
 class TaskInBrowserIT {
 
     private static final String COMPLETE = "button[name=_action][value=complete]";

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Locale;
 import org.hito.browser.Visitor.Screen;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -12,6 +14,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 
 /** A director records a visit on a phone, and discusses its follow-up. */
 @BrowserTest
+@AtDepth(Depth.CI)
 class TeamworkInBrowserIT {
 
     @LocalServerPort

@@ -21,6 +21,8 @@ import org.hito.organisation.register.ParticipantRegister;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.MovableClock;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -32,6 +34,7 @@ import org.springframework.transaction.support.TransactionTemplate;
  * involved.
  */
 @BrowserTest
+@AtDepth(Depth.THOROUGH)
 class TradeMissionInBrowserIT {
 
     private static final int FIRMS = 20;

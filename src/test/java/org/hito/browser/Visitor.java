@@ -19,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.hito.testing.TestClock;
 
 /** A user with a real browser, who signs in, opens pages and records the browser's errors. */
 class Visitor implements AutoCloseable {
@@ -226,7 +227,7 @@ class Visitor implements AutoCloseable {
                     field.fill("10");
                 }
             } else if (type.equals("date") && field.inputValue().isEmpty()) {
-                field.fill(java.time.LocalDate.now(java.time.ZoneOffset.UTC).toString());
+                field.fill(TestClock.today().toString());
             }
         }
     }

@@ -30,8 +30,10 @@ import org.hito.initiative.InitiativeStatus;
 import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
 import org.hito.testing.Community;
 import org.hito.testing.CouncilCommands;
+import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
 import org.hito.workflow.engine.Processes;
 import org.junit.jupiter.api.AfterEach;
@@ -50,6 +52,7 @@ import org.springframework.transaction.support.TransactionTemplate;
  * allowed (in the field {@code may}) succeed, and that all others are rejected.
  */
 @HitoTest
+@AtDepth(Depth.CI)
 class CouncilPermissionsTest {
 
     private static final String GROUNDS = "{\"grounds\":\"Por estas razones\"}";

@@ -8,7 +8,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -39,13 +38,14 @@ import org.hito.platform.Cursor;
 import org.hito.platform.Sha256;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
 import org.hito.testing.DemoTest;
 import org.hito.testing.Depth;
+import org.hito.testing.TestClock;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.core.env.Environment;
@@ -61,6 +61,7 @@ import org.springframework.test.web.servlet.MockMvc;
  */
 @DemoTest
 @TestMethodOrder(OrderAnnotation.class)
+@AtDepth(Depth.CI)
 class TamperedDatabaseIT {
 
     /** For the tests of untouched data. The tests without an order undo their changes. */
@@ -548,7 +549,7 @@ class TamperedDatabaseIT {
             council_round | rule = replace(rule, '1/2', '1/9') | true | question rule
             council_round | tally = replace(tally, '"cast":', '"cast":1') | status = 'CLOSED' | resolution tally
             council_round_seat | grounds = grounds || '.' | recusal = 'DECLARED' AND recused_at >= (SELECT opened_at FROM council_round r WHERE r.id = t.round) | recusal grounds
-            council_condition | lapsed_at = now(), status = 'LAPSED' | status = 'MET' | condition status
+            council_condition | lapsed_at = past_change(), status = 'LAPSED' | status = 'MET' | condition status
             council_seat | position = 'VICE_CHAIR' | position = 'MEMBER' | seat position
             council_rule | rule = replace(rule, '1/2', '1/9') | true | rule rule
             council_opinion | opinion = 'UNFAVOURABLE' | opinion = 'FAVOURABLE' | opinion opinion
@@ -573,7 +574,7 @@ class TamperedDatabaseIT {
             project_part | purpose = 'CLOSING' | purpose = 'SCREENING' | budget parts
             project_spending | payee = payee || '.' | contribution IS NULL | spending payee
             resource_plan | yearly_budget = yearly_budget + 1 | true | needs amount
-            contribution | withdrawn_at = now() | withdrawn_at IS NULL | contribution status
+            contribution | withdrawn_at = past_change() | withdrawn_at IS NULL | contribution status
             contribution_movement | payee = 'Constructora Amiga' | kind = 'SPENT' | expense payee
             service_delivery | written_off = true | price_amount > 0 | charge status
             service_payment | amount = amount + 1 | true | payment amount
@@ -661,7 +662,7 @@ class TamperedDatabaseIT {
 
     /** However old the day is, rows that were written today are checked before the rest. */
     @Test
-    @EnabledIf("org.hito.testing.Depth#isThorough")
+    @AtDepth(Depth.THOROUGH)
     void fullCheckReportsAChangeToAnOldRowVersion() throws Exception {
         String[] changed = asOwner(
                         List.of(
@@ -745,7 +746,7 @@ class TamperedDatabaseIT {
 
     /** Changes one of two identical plans: together with its hash, without it, and by deleting it. */
     @Test
-    @EnabledIf("org.hito.testing.Depth#isThorough")
+    @AtDepth(Depth.THOROUGH)
     void changedApprovedPlanIsReportedOnPagesAndInTheProof(@TempDir Path folder) throws Exception {
         String[] paper = asOwner(
                         List.of(
@@ -858,7 +859,7 @@ class TamperedDatabaseIT {
     }
 
     @Test
-    @EnabledIf("org.hito.testing.Depth#isThorough")
+    @AtDepth(Depth.THOROUGH)
     void falselyClosedInitiativeIsReportedTodayAndInThePast() {
         asOwner(
                 List.of(
@@ -966,7 +967,7 @@ class TamperedDatabaseIT {
     }
 
     @Test
-    @EnabledIf("org.hito.testing.Depth#isThorough")
+    @AtDepth(Depth.THOROUGH)
     void changeIsReportedOnAllPagesThatShowTheRecord() throws Exception {
         String[] seat = asOwner(
                         List.of(
@@ -1034,7 +1035,7 @@ class TamperedDatabaseIT {
     }
 
     @Test
-    @EnabledIf("org.hito.testing.Depth#isThorough")
+    @AtDepth(Depth.THOROUGH)
     void alarmAboutAFileLinksToTheRecordThatUsesIt() throws Exception {
         String flip = "UPDATE document SET content = set_byte(content, 3, 255 - get_byte(content, 3))";
         String[] invoice = asOwner(
@@ -1055,7 +1056,7 @@ class TamperedDatabaseIT {
         }
         asOwner(List.of(flip + " WHERE id <> '" + invoice[0] + "'"), "SELECT 1");
         records.compare();
-        assertThat(page("auditor", invoice[1] + "?at=" + Instant.now().minusSeconds(3600)))
+        assertThat(page("auditor", invoice[1] + "?at=" + TestClock.now().minusSeconds(3600)))
                 .as("a page of before hands out the file of today")
                 .contains("su contenido, según su huella");
         assertThat(mvc.perform(get(invoice[1]).with(as.visitor("admin")))
@@ -1163,7 +1164,7 @@ class TamperedDatabaseIT {
     }
 
     @Test
-    @EnabledIf("org.hito.testing.Depth#isThorough")
+    @AtDepth(Depth.THOROUGH)
     void listSkipsAndReportsARecordWithAnUnknownState() throws Exception {
         String[] spoiled = asOwner(
                         List.of(

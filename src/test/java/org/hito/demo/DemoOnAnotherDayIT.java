@@ -5,9 +5,10 @@ import java.time.LocalTime;
 import java.time.MonthDay;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.MovableClock;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.hito.testing.OwnContext;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.ApplicationArguments;
 import org.springframework.boot.ApplicationRunner;
@@ -20,7 +21,7 @@ import org.springframework.test.context.TestPropertySource;
  * {@code -Ddemo.day=04-05} chooses another month and day.
  */
 @OwnContext("creates the demonstration on another date")
-@EnabledIf("org.hito.testing.Depth#isThorough")
+@AtDepth(Depth.THOROUGH)
 @TestPropertySource(properties = "demo.cached=false")
 @Import(DemoOnAnotherDayIT.FirstStart.class)
 class DemoOnAnotherDayIT extends DemoDataPlausibilityTest {

@@ -65,7 +65,8 @@ class DemoSchedulerTest {
 
     @Test
     void aPartCreatedByAnEarlierVersionIsSkipped() {
-        jdbc.sql("INSERT INTO demo_part (name, at) VALUES ('one', now())").update();
+        jdbc.sql("INSERT INTO demo_part (name, at) VALUES ('one', past_change())")
+                .update();
 
         play();
 

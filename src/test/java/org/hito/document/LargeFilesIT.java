@@ -35,6 +35,7 @@ import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.identity.Tokens;
 import org.hito.platform.Sha256;
+import org.hito.testing.AtDepth;
 import org.hito.testing.ChildJvm;
 import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
@@ -46,6 +47,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Checks that a server with a heap of 256 MB handles parallel uploads and downloads of the largest allowed files. */
 @HitoTest
+@AtDepth(Depth.THOROUGH)
 class LargeFilesIT {
 
     private static final int PARALLEL = Depth.of(6, 16);

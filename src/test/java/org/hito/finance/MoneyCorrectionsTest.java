@@ -88,7 +88,7 @@ class MoneyCorrectionsTest {
         money.receive(pledge, 90_000_000);
         String direct = money.spend(pledge, 20_000_000);
         String shared = money.spendShared(project, 10_000_000);
-        money.setProject(project, "status = 'KILLED', ended_at = now()");
+        money.setProject(project, "status = 'KILLED', ended_at = past_change()");
 
         money.submit(409, "/api/projects/" + project + "/spendings", money.sharedData(1));
         assertThat(money.correct(409, "movement", shared, "amount", 30_000_001)

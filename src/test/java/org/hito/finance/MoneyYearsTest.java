@@ -81,7 +81,7 @@ class MoneyYearsTest {
         String project = money.project();
         String pledge = money.pledge(120, "project", project, "pledgedOn", money.today.minusDays(9));
         money.receive(pledge, 20);
-        money.setProject(project, "status = 'KILLED', ended_at = now() - interval '2 days'");
+        money.setProject(project, "status = 'KILLED', ended_at = past_change() - interval '2 days'");
         String statement = "/api/actors/"
                 + money.contribution(pledge).at("/organisation/id").asString() + "/statement";
 

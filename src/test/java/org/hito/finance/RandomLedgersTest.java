@@ -29,6 +29,7 @@ import org.hito.finance.LedgerOracle.Pledge;
 import org.hito.journey.DownloadedText;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,6 +44,7 @@ import tools.jackson.databind.JsonNode;
  * corrected or annulled. Every page, file and table must then show the totals that {@link LedgerOracle} computes.
  */
 @HitoTest
+@AtDepth(Depth.CI)
 class RandomLedgersTest {
 
     /** In the order of the report's columns. */
@@ -112,7 +114,8 @@ class RandomLedgersTest {
                 enter(entry, mistakes ? random.nextInt(4) : 0, corrections);
             }
         }
-        money.setProject(projects.get(LedgerOracle.ENDED), "status = 'CLOSED', ended_at = now() - interval '1 day'");
+        money.setProject(
+                projects.get(LedgerOracle.ENDED), "status = 'CLOSED', ended_at = past_change() - interval '1 day'");
         shuffled(corrections, random).forEach(Runnable::run);
     }
 

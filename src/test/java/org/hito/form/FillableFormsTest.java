@@ -6,14 +6,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.testing.TestClock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.node.ArrayNode;
@@ -108,7 +107,7 @@ class FillableFormsTest {
                             largest
                                     ? field.validation().max()
                                     : field.validation().min());
-                case DATE -> data.put(field.key(), LocalDate.now(ZoneOffset.UTC).toString());
+                case DATE -> data.put(field.key(), TestClock.today().toString());
                 case SELECT, RADIO -> data.put(field.key(), chosen(field));
                 case CHECKLIST, TAGLIST -> data.putArray(field.key()).add(chosen(field));
                 case CHECKBOX -> data.put(field.key(), true);

@@ -1,9 +1,8 @@
 package org.hito.form;
 
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Objects;
+import org.hito.testing.TestClock;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -62,7 +61,7 @@ public final class SchemaClient {
         switch (field.type()) {
             case TEXTFIELD, TEXTAREA -> data.put(field.key(), text(field));
             case NUMBER -> data.put(field.key(), field.validation().min());
-            case DATE -> data.put(field.key(), LocalDate.now(ZoneOffset.UTC).toString());
+            case DATE -> data.put(field.key(), TestClock.today().toString());
             case SELECT, RADIO -> data.put(field.key(), first(field));
             case CHECKLIST, TAGLIST -> data.putArray(field.key()).add(first(field));
             case CHECKBOX -> data.put(field.key(), true);

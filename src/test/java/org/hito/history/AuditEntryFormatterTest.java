@@ -20,6 +20,8 @@ import org.hito.audit.AuditEntry;
 import org.hito.audit.HistoryEntry;
 import org.hito.council.rule.Outcome;
 import org.hito.platform.ActingUser;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
 import org.hito.testing.MainClasses;
 import org.junit.jupiter.api.AfterEach;
@@ -88,6 +90,7 @@ class AuditEntryFormatterTest {
 
     /** Any constant used by a class that writes entries may end up in an entry, and so needs a label. */
     @Test
+    @AtDepth(Depth.CI)
     void everyEnumConstantInAuditEntriesHasALabel() {
         Set<String> unsaid = new TreeSet<>();
         Set<Class<?>> seen = new HashSet<>();

@@ -39,6 +39,7 @@ import org.hito.platform.ProblemException;
 import org.hito.platform.Sha256;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
 import org.hito.testing.DemoTest;
 import org.hito.testing.Depth;
 import org.hito.workflow.task.TaskCaptions;
@@ -62,6 +63,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Checks that no audit entry of the demonstration is shown with internal codes or ids. */
 @DemoTest
+@AtDepth(Depth.THOROUGH)
 class DemonstrationAuditTextIT {
 
     private static final Pattern ID = Pattern.compile("[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f-]{22}");

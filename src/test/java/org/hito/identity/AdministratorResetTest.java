@@ -53,7 +53,7 @@ class AdministratorResetTest {
         jdbc.sql(
                         """
                         INSERT INTO passkey (id, person, label, credential, public_key, signatures, verified, transports, backup_eligible, backed_up, made_at)
-                        VALUES (gen_random_uuid(), ?, 'Perdida', 'a', 'b', 0, true, '{}', false, false, now())
+                        VALUES (gen_random_uuid(), ?, 'Perdida', 'a', 'b', 0, true, '{}', false, false, past_change())
                         """)
                 .param(admin)
                 .update();

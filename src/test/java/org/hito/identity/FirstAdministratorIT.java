@@ -26,6 +26,8 @@ import org.hito.platform.NotFound;
 import org.hito.platform.ProblemException;
 import org.hito.platform.TooManyRequests;
 import org.hito.platform.startup.StartupRefused;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -36,6 +38,7 @@ import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.transaction.support.TransactionTemplate;
 
 @HitoTest
+@AtDepth(Depth.CI)
 class FirstAdministratorIT {
 
     private static final String PASSWORD = "cuatro hitos en marcha";

@@ -2,7 +2,6 @@ package org.hito.initiative;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Clock;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
@@ -10,6 +9,7 @@ import org.hito.initiative.MilestonePlan.Move;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CommunityProfile;
 import org.hito.platform.WorkingDays;
+import org.hito.testing.TestClock;
 import org.junit.jupiter.api.Test;
 
 class MilestonePlanTest {
@@ -20,7 +20,7 @@ class MilestonePlanTest {
     private static final LocalDate M4 = LocalDate.of(2027, 12, 1);
 
     private final WorkingDays calendar = new WorkingDays(
-            new CommunityCalendar(new CommunityProfile("Prueba", ZoneId.of("America/Bogota")), Clock.systemUTC()));
+            new CommunityCalendar(new CommunityProfile("Prueba", ZoneId.of("America/Bogota")), TestClock.running()));
 
     @Test
     void milestoneDateIsBoundedByTheAdjacentOpenMilestones() {

@@ -2,12 +2,12 @@ package org.hito.initiative;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Clock;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CommunityProfile;
 import org.hito.platform.WorkingDays;
+import org.hito.testing.TestClock;
 import org.junit.jupiter.api.Test;
 
 class PostponementBreakdownTest {
@@ -16,7 +16,7 @@ class PostponementBreakdownTest {
     private static final LocalDate PLANNED = LocalDate.of(2031, 2, 3);
 
     private final WorkingDays days = new WorkingDays(
-            new CommunityCalendar(new CommunityProfile("Prueba", ZoneId.of("America/Bogota")), Clock.systemUTC()));
+            new CommunityCalendar(new CommunityProfile("Prueba", ZoneId.of("America/Bogota")), TestClock.running()));
 
     @Test
     void theExistingDelayEndsTodayAndExcludesTheForecast() {

@@ -21,7 +21,9 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.web.DateFormatter;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
 import org.hito.testing.DemoTest;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,6 +38,7 @@ import org.springframework.web.util.HtmlUtils;
  * but reveals nothing to users who may not see the record today.
  */
 @DemoTest
+@AtDepth(Depth.CI)
 class AsOfBeforeCreationIT {
 
     private static final Pattern FIRST =
@@ -169,7 +172,7 @@ class AsOfBeforeCreationIT {
     void openVoteOffersTheLiveCountOnlyOnTheCurrentPage() {
         String round = "/rounds/"
                 + jdbc.queryForObject(
-                        "SELECT id FROM council_round WHERE status = 'OPEN' AND opened_at < now() - interval '3 days' ORDER BY id LIMIT 1",
+                        "SELECT id FROM council_round WHERE status = 'OPEN' AND opened_at < past_change() - interval '3 days' ORDER BY id LIMIT 1",
                         UUID.class);
         assertThat(page(200, "auditor", round)).contains(round + "/count");
         assertThat(page(200, "auditor", round + "?at=" + calendar.today().minusDays(1)))
@@ -194,7 +197,7 @@ class AsOfBeforeCreationIT {
         boolean round = kind.equals("rounds");
         Object thing = round
                 ? jdbc.queryForObject(
-                        "SELECT id FROM council_round WHERE status = 'OPEN' AND opened_at < now() - interval '3 days' ORDER BY id LIMIT 1",
+                        "SELECT id FROM council_round WHERE status = 'OPEN' AND opened_at < past_change() - interval '3 days' ORDER BY id LIMIT 1",
                         UUID.class)
                 : meeting.get(kind);
         LocalDate day = round

@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import org.hito.journey.ApiClient.Answer;
 import org.hito.platform.MovableClock;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
 import org.hito.testing.DemoTest;
 import org.hito.testing.Depth;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,6 +26,7 @@ import tools.jackson.databind.node.IntNode;
 
 /** Checks that a request with an as-of date returns what the same request returned on that date. */
 @DemoTest
+@AtDepth(Depth.CI)
 class AsOfViewTest {
 
     private static final int DAYS = Depth.of(6, 20);

@@ -16,7 +16,9 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.hito.testing.AtDepth;
 import org.hito.testing.DemoTest;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -31,6 +33,7 @@ import tools.jackson.databind.json.JsonMapper;
  * well, run this test before and after a change on the same day and compare the two {@code target/audit-payloads.txt}.
  */
 @DemoTest
+@AtDepth(Depth.CI)
 class AuditPayloadsIT {
 
     /** How many events of the snapshot the demonstration may leave out on another day. */

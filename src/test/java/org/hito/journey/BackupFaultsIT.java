@@ -9,8 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.hito.journey.Installation.Result;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.util.FileSystemUtils;
 
@@ -18,6 +19,7 @@ import org.springframework.util.FileSystemUtils;
  * Tests backup and restore with the data of earlier Hito versions. An intact backup raises no false alarm, and a
  * damaged one never passes with exit code 0.
  */
+@AtDepth(Depth.THOROUGH)
 class BackupFaultsIT {
 
     private static final String FIRST_DOCUMENT = "(SELECT id FROM document ORDER BY id LIMIT 1)";
@@ -26,7 +28,7 @@ class BackupFaultsIT {
     Path folder;
 
     @Test
-    @EnabledIf("org.hito.testing.Depth#isThorough")
+    @AtDepth(Depth.THOROUGH)
     void dataOfTheFirstReleaseAreRestoredWithoutAFalseAlarm() throws Exception {
         Path file = folder.resolve("first.zip");
         Installation.released("a10608f").backup().to(file);
@@ -54,7 +56,7 @@ class BackupFaultsIT {
         restored.sql(
                 """
                 INSERT INTO business_commitment_result (id, commitment, kept, words, person, at, number) OVERRIDING SYSTEM VALUE
-                SELECT gen_random_uuid(), commitment, 'NO', 'latest', person, now() + interval '9 years', 1 FROM business_commitment_result LIMIT 1
+                SELECT gen_random_uuid(), commitment, 'NO', 'latest', person, past_change() + interval '9 years', 1 FROM business_commitment_result LIMIT 1
                 """);
         restored.sql(Files.readString(Path.of("src/main/resources/db/migration/V900__sequences_after_restore.sql")));
         assertThat(restored.sql("SELECT words || number FROM business_commitment_result ORDER BY number DESC LIMIT 1"))

@@ -28,6 +28,7 @@ import org.hito.initiative.document.UploadDocument;
 import org.hito.journey.Installation.Result;
 import org.hito.platform.ActingUser;
 import org.hito.platform.CurrentUser;
+import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +41,7 @@ import org.springframework.transaction.support.TransactionTemplate;
  * users write; the second is self-contained. The thorough build also starts the application on each restored database,
  * so that the second backup runs under load too.
  */
+@AtDepth(Depth.CI)
 class BackupRoundsIT {
 
     /** A restore adds its own entry and checkpoint, which moves these. */

@@ -16,6 +16,7 @@ import org.hito.command.Commands;
 import org.hito.journey.Crawler.Response;
 import org.hito.platform.web.AsOfPaths;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
 import org.hito.testing.DemoTest;
 import org.hito.testing.Depth;
 import org.hito.testing.ValidatesResponses;
@@ -42,6 +43,7 @@ import tools.jackson.databind.json.JsonMapper;
 @DemoTest
 @TestInstance(Lifecycle.PER_CLASS)
 @ValidatesResponses
+@AtDepth(Depth.CI)
 class EveryPageIT {
 
     private static final List<String> ROLES = List.of(

@@ -7,7 +7,9 @@ import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.
 import java.time.Clock;
 import java.time.Duration;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
 import org.hito.testing.DemoTest;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -18,6 +20,7 @@ import org.springframework.test.web.servlet.MockMvc;
  * URLs of those forms are easily mistaken for those of lists.
  */
 @DemoTest
+@AtDepth(Depth.CI)
 class FirmEventAsOfIT {
 
     @Autowired

@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.sql.SQLException;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 
 /** Tests upgrading from the data that Hito 0.3.0 wrote; see {@code released/279c79ee/README.md}. */
+@AtDepth(Depth.THOROUGH)
 class FormatElevenIT extends ReleasedIntegrations {
 
     static final String COMMIT = "279c79ee";

@@ -2,14 +2,15 @@ package org.hito.journey;
 
 import java.io.IOException;
 import java.sql.SQLException;
-import org.junit.jupiter.api.condition.EnabledIf;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 
 /**
  * Tests upgrading an installation that keeps its own copies of the process models and forms of Hito 0.3.0.
  */
-@EnabledIf("org.hito.testing.Depth#isThorough")
+@AtDepth(Depth.THOROUGH)
 class FormatElevenRegionIT extends ReleasedRegion {
 
     @DynamicPropertySource

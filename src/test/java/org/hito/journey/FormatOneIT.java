@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.camunda.bpm.engine.ManagementService;
 import org.camunda.bpm.engine.RuntimeService;
+import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Test;
@@ -27,6 +28,7 @@ import tools.jackson.databind.JsonNode;
  * the initiative "Textil", so they always run in the same order.
  */
 @TestMethodOrder(OrderAnnotation.class)
+@AtDepth(Depth.THOROUGH)
 class FormatOneIT extends ReleasedData {
 
     private static final String COMMIT = "a10608f";

@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -19,6 +21,7 @@ import tools.jackson.databind.JsonNode;
  * the initiative "Energía", so they always run in the same order.
  */
 @TestMethodOrder(OrderAnnotation.class)
+@AtDepth(Depth.THOROUGH)
 class FormatTenIT extends ReleasedData {
 
     static final String COMMIT = "18e81ffd";

@@ -2,6 +2,8 @@ package org.hito.journey;
 
 import java.io.IOException;
 import java.sql.SQLException;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 
@@ -9,6 +11,7 @@ import org.springframework.test.context.DynamicPropertySource;
  * Tests upgrading an installation that keeps its own copies of the process models and forms of Hito 0.2.0, the oldest
  * version for which such copies are stored.
  */
+@AtDepth(Depth.THOROUGH)
 class FormatTenRegionIT extends ReleasedRegion {
 
     @DynamicPropertySource

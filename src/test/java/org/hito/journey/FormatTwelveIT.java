@@ -14,6 +14,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.assertj.core.groups.Tuple;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,6 +24,7 @@ import org.springframework.test.context.DynamicPropertySource;
 import tools.jackson.databind.JsonNode;
 
 /** Tests upgrading from the data that Hito 0.4.0 wrote; see {@code released/e7529605/README.md}. */
+@AtDepth(Depth.CI)
 class FormatTwelveIT extends ReleasedIntegrations {
 
     static final String COMMIT = "e7529605";

@@ -3,8 +3,6 @@ package org.hito.journey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigDecimal;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.hito.testing.Depth;
+import org.hito.testing.TestClock;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -158,7 +157,7 @@ class GateCrashScenario {
                                         "amount",
                                         AMOUNT,
                                         "spentOn",
-                                        LocalDate.now(ZoneOffset.UTC).toString(),
+                                        TestClock.today().toString(),
                                         "concept",
                                         "Gasto " + spendings.incrementAndGet(),
                                         "payee",

@@ -2,8 +2,6 @@ package org.hito.journey;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +12,7 @@ import org.hito.project.gate.ReassignGates;
 import org.hito.project.proposal.ProposalFlashMessage;
 import org.hito.project.register.Project;
 import org.hito.project.register.Projects;
+import org.hito.testing.TestClock;
 import org.hito.workflow.task.NextStepFinder;
 import org.hito.workflow.task.PendingAction;
 import org.hito.workflow.task.PendingActionCollector;
@@ -193,10 +192,7 @@ class GateSeparationOfDutiesTest extends ProjectJourney {
                                 Map.of(
                                         "kind", "STAND_IN",
                                         "person", "professional",
-                                        "until",
-                                                LocalDate.now(ZoneOffset.UTC)
-                                                        .plusDays(3)
-                                                        .toString(),
+                                        "until", TestClock.today().plusDays(3).toString(),
                                         "grounds", "Una licencia de tres días")))
                 .must(200);
         assertThat(tasks("professional", project)).hasSize(1);

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import org.hito.platform.SystemTime;
 import org.hito.platform.network.AddressGuard;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
 import org.hito.testing.DemoTest;
+import org.hito.testing.Depth;
 import org.hito.testing.PrivateAddresses;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -18,6 +21,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Generates a TypeScript client from the served OpenAPI document, and runs the examples of {@code integration.md} with it. */
 @DemoTest
+@AtDepth(Depth.THOROUGH)
 class GeneratedClientIT {
 
     @LocalServerPort
@@ -64,11 +68,16 @@ class GeneratedClientIT {
         Path output = folder.resolve("output.txt");
         Path errors = folder.resolve("errors.txt");
         ProcessBuilder builder = new ProcessBuilder(
-                        "node", script.toAbsolutePath().toString())
+                        "node",
+                        "--import",
+                        Path.of("src/test/clients/test-clock.mjs").toUri().toString(),
+                        script.toAbsolutePath().toString())
                 .directory(folder.toFile())
                 .redirectOutput(output.toFile())
                 .redirectError(errors.toFile());
         builder.environment().put("HITO_URL", "http://127.0.0.1:" + port);
+        builder.environment()
+                .put("HITO_SHIFT", String.valueOf(SystemTime.shift().toMillis()));
         builder.environment().remove("FORCE_COLOR");
         Process process = builder.start();
         try {

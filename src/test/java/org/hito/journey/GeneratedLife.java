@@ -14,6 +14,7 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.hito.platform.MovableClock;
+import org.hito.testing.TestClock;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -237,7 +238,7 @@ final class GeneratedLife {
     }
 
     private String day(int fromToday) {
-        return LocalDate.now(clock).plusDays(fromToday).toString();
+        return LocalDate.now(clock.withZone(TestClock.ZONE)).plusDays(fromToday).toString();
     }
 
     private JsonNode read(String resource) {

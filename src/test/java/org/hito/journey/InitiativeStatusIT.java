@@ -23,6 +23,7 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
 import org.hito.testing.DemoTest;
 import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
@@ -36,6 +37,7 @@ import tools.jackson.databind.JsonNode;
  * what. The tests move the clock by months, so they have their own database.
  */
 @DemoTest
+@AtDepth(Depth.THOROUGH)
 class InitiativeStatusIT {
 
     private static final Instant START = Instant.parse("2041-02-05T15:00:00Z");

@@ -2,6 +2,7 @@ package org.hito.journey;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
 import org.hito.testing.WebhookReceiver;
 import org.junit.jupiter.api.Test;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Test;
  * All scenarios share one kill, because a start takes longer than the rest of the test. The thorough build kills it a
  * second time, during an import and while a council meeting is being closed.
  */
+@AtDepth(Depth.CI)
 class KilledApplicationIT {
 
     @Test

@@ -2,13 +2,13 @@ package org.hito.journey;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.hito.testing.TestClock;
 import org.springframework.jdbc.core.JdbcTemplate;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -41,7 +41,7 @@ final class MarkedProjects {
     MarkedProjects(MarkedRecords records, ApiClient client, JdbcTemplate jdbc, String initiative) {
         this.records = records;
         this.client = client;
-        this.player = new Player(client, MarkedRecords.CLOCK);
+        this.player = new Player(client);
         this.jdbc = jdbc;
         this.initiative = initiative;
     }
@@ -180,7 +180,7 @@ final class MarkedProjects {
                         "currency",
                         "COP",
                         "due",
-                        LocalDate.now(MarkedRecords.CLOCK).minusDays(2).toString(),
+                        TestClock.today().minusDays(2).toString(),
                         "evidence",
                         List.of(records.file("pledge"))),
                 "purpose");

@@ -1,8 +1,5 @@
 package org.hito.journey;
 
-import java.time.Clock;
-import java.time.LocalDate;
-import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -10,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.hito.testing.TestClock;
 import org.springframework.jdbc.core.JdbcTemplate;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -25,8 +23,6 @@ final class MarkedRecords {
 
     /** Marked amounts are this plus a number below 100. A total of two of them is not marked. */
     private static final int AMOUNT = 7_654_300;
-
-    static final Clock CLOCK = Clock.system(ZoneId.of("America/Bogota"));
 
     /** The marks that were stored. */
     final Set<String> marks = new TreeSet<>();
@@ -65,7 +61,7 @@ final class MarkedRecords {
     }
 
     private void firmEvent() {
-        String today = LocalDate.now(CLOCK).toString();
+        String today = TestClock.today().toString();
         String id = keep(
                 "encounters",
                 submit(
@@ -158,7 +154,7 @@ final class MarkedRecords {
                         "/api/forms/" + form + (about == null ? "?initiative=" + initiative : "?about=" + about))
                 .must(200)
                 .body();
-        ObjectNode data = new SchemaFiller(() -> "", told, CLOCK).fill(schema);
+        ObjectNode data = new SchemaFiller(() -> "", told).fill(schema);
         ApiClient.Answer answer = client.post("director", to, Map.of("data", data));
         return answer.must(answer.status() == 200 ? 200 : 201).body().path("id").asString();
     }

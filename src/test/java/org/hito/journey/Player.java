@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.hito.testing.TestClock;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -15,7 +16,7 @@ import tools.jackson.databind.node.ObjectNode;
 record Player(ApiClient client, Clock clock) {
 
     Player(ApiClient client) {
-        this(client, Clock.systemUTC());
+        this(client, TestClock.running());
     }
 
     static final List<String> TEAM = List.of("director", "professional", "secretary");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import org.hito.testing.TestClock;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -36,8 +37,7 @@ class ProjectDocumentsTest extends InitiativeJourney {
                                         "amount",
                                         100,
                                         "spentOn",
-                                        java.time.LocalDate.now(java.time.ZoneOffset.UTC)
-                                                .toString(),
+                                        TestClock.today().toString(),
                                         "concept",
                                         "Estudio de rutas",
                                         "payee",

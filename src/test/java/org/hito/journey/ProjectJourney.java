@@ -3,8 +3,6 @@ package org.hito.journey;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.hito.journey.Player.COUNCIL;
 
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +12,7 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.RecordCheck;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
+import org.hito.testing.TestClock;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockMvcRequestBuilders;
@@ -96,7 +95,7 @@ abstract class ProjectJourney extends InitiativeJourney {
     }
 
     static String today() {
-        return LocalDate.now(ZoneOffset.UTC).toString();
+        return TestClock.today().toString();
     }
 
     static JsonNode of(Object value) {

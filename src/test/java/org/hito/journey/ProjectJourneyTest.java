@@ -7,8 +7,6 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 
 import java.math.BigDecimal;
 import java.nio.file.Path;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -19,6 +17,7 @@ import org.hito.assurance.proof.UnpackedProof;
 import org.hito.audit.RecordCheck;
 import org.hito.council.condition.ConditionLapsed;
 import org.hito.council.item.ItemKind;
+import org.hito.testing.TestClock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -298,7 +297,7 @@ class ProjectJourneyTest extends InitiativeJourney {
                 UUID.randomUUID(),
                 UUID.randomUUID(),
                 "Firmar el convenio",
-                LocalDate.now(ZoneOffset.UTC))));
+                TestClock.today())));
 
         assertThat(project(id).path("frozen").asBoolean()).isTrue();
         assertThat(spend(id, Map.of("amount", 1)).body().path("type").asString())
@@ -730,7 +729,7 @@ class ProjectJourneyTest extends InitiativeJourney {
     private ApiClient.Answer spend(String id, Map<String, Object> told) {
         Map<String, Object> data = new HashMap<>(Map.of(
                 "spentOn",
-                LocalDate.now(ZoneOffset.UTC).toString(),
+                TestClock.today().toString(),
                 "concept",
                 "Estudio",
                 "payee",

@@ -3,8 +3,6 @@ package org.hito.journey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigDecimal;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -14,6 +12,7 @@ import java.util.stream.IntStream;
 import org.hito.council.condition.ConditionLapsed;
 import org.hito.council.item.ItemKind;
 import org.hito.testing.SendsTwice;
+import org.hito.testing.TestClock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -328,7 +327,7 @@ class ProjectMoneyTest extends ProjectJourney {
                 UUID.randomUUID(),
                 UUID.randomUUID(),
                 "Firmar el convenio",
-                LocalDate.now(ZoneOffset.UTC))));
+                TestClock.today())));
         assertThat(project(id).path("frozenBy").asString()).isEqualTo("STOPPED");
         String task = tasks("director", id).get(0).path("id").asString();
         assertThat(page("director", "/tasks/" + task)).contains("apruebe de nuevo el proyecto");

@@ -3,8 +3,6 @@ package org.hito.journey;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -15,6 +13,7 @@ import java.util.stream.Stream;
 import org.hito.bench.Links;
 import org.hito.journey.Crawler.Response;
 import org.hito.testing.Depth;
+import org.hito.testing.TestClock;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Finds pages that run the same SQL statement, with the same values, more than twice. */
@@ -83,7 +82,7 @@ final class RepeatedStatements {
                 "/council",
                 "/history",
                 // the entry did not exist on that day
-                "/history/" + lastEntry + "?at=" + LocalDate.now(ZoneOffset.UTC).minusYears(1),
+                "/history/" + lastEntry + "?at=" + TestClock.today().minusYears(1),
                 "/diagram",
                 "/results",
                 "/years");

@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import org.hito.initiative.Phase;
 import org.hito.testing.Answer;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -22,6 +24,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Checks that an initiative gets through its four creation phases and an operating year when all optional fields of the
  * phase forms are left empty.
  */
+@AtDepth(Depth.CI)
 class RequiredAnswersOnlyTest extends InitiativeJourney {
 
     private static final int MOST_TASKS = 200;

@@ -21,7 +21,9 @@ import org.hito.organisation.register.ParticipantRegister;
 import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
 import org.hito.testing.Community;
+import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -34,6 +36,7 @@ import org.springframework.test.web.servlet.MockMvc;
  * date, so the counts do not depend on the day. If you raise one, give the reason in the commit.
  */
 @HitoTest
+@AtDepth(Depth.CI)
 class RoundTripsIT {
 
     private static final Instant NOW = Instant.parse("2029-03-06T15:00:00Z");

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.camunda.feel.FeelEngine;
+import org.hito.testing.TestClock;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
@@ -29,7 +30,7 @@ class SchemaFiller {
 
     /** @param told fixed answers by key, such as {@code vote} */
     SchemaFiller(Supplier<String> upload, Map<String, JsonNode> told) {
-        this(upload, told, Clock.systemUTC());
+        this(upload, told, TestClock.running());
     }
 
     /** @param clock the application's clock, if it is set to another day */
@@ -99,7 +100,9 @@ class SchemaFiller {
             case "number" ->
                 rule.has("min") ? rule.get("min") : json.getNodeFactory().numberNode(1);
             case "datetime" ->
-                json.getNodeFactory().stringNode(LocalDate.now(clock).toString());
+                json.getNodeFactory()
+                        .stringNode(
+                                LocalDate.now(clock.withZone(TestClock.ZONE)).toString());
             case "select", "radio" -> first(component).orElse(json.nullNode());
             case "checklist", "taglist" -> {
                 ArrayNode chosen = json.createArrayNode();

@@ -8,7 +8,6 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import com.jayway.jsonpath.JsonPath;
 import java.time.Duration;
 import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.UUID;
 import org.hito.audit.RecordCheck;
@@ -23,6 +22,7 @@ import org.hito.organisation.register.ParticipantRegister;
 import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
+import org.hito.testing.TestClock;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -270,7 +270,7 @@ class FirmMailRequestsTest {
     void paymentRemindersAreSentAutomaticallyBeforeAndAfterTheDueDate() {
         String firm = firm();
         contact(firm, "SERVICES", "caja@ejemplo.org");
-        LocalDate today = LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC);
+        LocalDate today = LocalDate.ofInstant(clock.instant(), TestClock.ZONE);
         String charge = owed(firm, today.minusDays(1), today.plusDays(30));
         String called = owed(firm(), today.minusDays(1), today.plusDays(30));
         reminders.remind();
@@ -334,7 +334,7 @@ class FirmMailRequestsTest {
                         {"data":{"kind":"FAIR","name":"Feria","purpose":"Vender","firstDay":"%s","place":"Plaza",
                         "agenda":"Citas","guests":"ALL"}}
                         """
-                                .formatted(LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC)
+                                .formatted(LocalDate.ofInstant(clock.instant(), TestClock.ZONE)
                                         .plusDays(9))),
                 "$.id");
         String annul = "/api/records/event/" + event + "/annul";

@@ -22,10 +22,13 @@ import org.hito.notification.smtp.SendFailed;
 import org.hito.notification.smtp.Senders;
 import org.hito.notification.smtp.SmtpSender;
 import org.hito.platform.CommunityProfile;
+import org.hito.testing.AtDepth;
 import org.hito.testing.ChildJvm;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
 
 /** Every part of a mail keeps its accents, whatever the default charset of the JVM is. */
+@AtDepth(Depth.CI)
 class MailEncodingIT {
 
     private static final String TEXT = "Sesión de Ñandú, 5 €";

@@ -130,7 +130,7 @@ class NotificationRulesTest {
         jdbc.update(
                 """
                 INSERT INTO council_minutes (id, body, number, session, chair, secretary, about, text, digest, drafted_at, status)
-                VALUES (?, ?, 1, gen_random_uuid(), ?, ?, now(), ?, '', now(), 'DRAFT')
+                VALUES (?, ?, 1, gen_random_uuid(), ?, ?, past_change(), ?, '', past_change(), 'DRAFT')
                 """,
                 minutes,
                 council.body(),
@@ -143,7 +143,8 @@ class NotificationRulesTest {
         Mail mail = door.to(council.members().get(0)).get(0);
         assertThat(mail.subject()).isEqualTo("Acta por aprobar: Acta núm. 1");
         assertThat(mail.plain()).contains("/minutes/" + minutes);
-        jdbc.update("UPDATE council_minutes SET status = 'APPROVED', approved_at = now() WHERE id = ?", minutes);
+        jdbc.update(
+                "UPDATE council_minutes SET status = 'APPROVED', approved_at = past_change() WHERE id = ?", minutes);
         happens(new MinutesDrafted(minutes, council.body()));
         happens(new MinutesApproved(minutes, council.body()));
         rounds.run();

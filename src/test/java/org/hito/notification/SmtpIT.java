@@ -55,6 +55,8 @@ import org.hito.notification.smtp.ScriptedSmtp;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.MovableClock;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
 import org.hito.testing.OwnContext;
 import org.junit.jupiter.api.AfterEach;
@@ -84,6 +86,7 @@ import org.springframework.test.web.servlet.request.RequestPostProcessor;
         })
 @ExtendWith(OutputCaptureExtension.class)
 @OwnContext("sends to an SMTP server")
+@AtDepth(Depth.CI)
 class SmtpIT {
 
     private static final int PORT = freePort();

@@ -2,7 +2,6 @@ package org.hito.platform;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.OffsetDateTime;
@@ -10,13 +9,14 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.hito.testing.TestClock;
 import org.junit.jupiter.api.Test;
 
 class WorkingDaysTest {
 
     private static final ZoneId BOGOTA = ZoneId.of("America/Bogota");
     private final WorkingDays days =
-            new WorkingDays(new CommunityCalendar(new CommunityProfile("Prueba", BOGOTA), Clock.systemUTC()));
+            new WorkingDays(new CommunityCalendar(new CommunityProfile("Prueba", BOGOTA), TestClock.running()));
 
     /** The public holidays of 2026 under Law 51 of 1983 and Law 2578 of 2026; Easter is on 5 April. */
     @Test
@@ -104,7 +104,7 @@ class WorkingDaysTest {
     @Test
     void changedHolidaySettingsApplyImmediately() {
         CommunityProfile community = new CommunityProfile("Prueba", BOGOTA);
-        WorkingDays theirs = new WorkingDays(new CommunityCalendar(community, Clock.systemUTC()));
+        WorkingDays theirs = new WorkingDays(new CommunityCalendar(community, TestClock.running()));
         LocalDate thursday = LocalDate.of(2026, 12, 24);
         LocalDate christmas = LocalDate.of(2026, 12, 25);
         assertThat(theirs.isWorkingDay(thursday)).isTrue();

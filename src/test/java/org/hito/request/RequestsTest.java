@@ -193,7 +193,8 @@ class RequestsTest extends ReleaseTestBase {
     @Test
     void aRequesterWithASeatDoesNotVote() {
         UUID member = creation.chair(stage);
-        jdbc.sql("INSERT INTO initiative_member (initiative, person, role, since) VALUES (?, ?, 'PROFESSIONAL', now())")
+        jdbc.sql(
+                        "INSERT INTO initiative_member (initiative, person, role, since) VALUES (?, ?, 'PROFESSIONAL', past_change())")
                 .params(stage.initiative(), member)
                 .update();
         start(201, member, LARGE);

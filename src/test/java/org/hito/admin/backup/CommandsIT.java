@@ -15,6 +15,8 @@ import org.hito.platform.backup.BackupFolder.StoredBackup;
 import org.hito.platform.backup.DatabaseOwnerCredentials;
 import org.hito.platform.backup.TakeBackup;
 import org.hito.platform.database.TestServer;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.hito.testing.TestPostgres;
 import org.hito.testing.ValidatesResponses;
 import org.junit.jupiter.api.Test;
@@ -22,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the operator's command-line commands on a separate data folder. */
 @ValidatesResponses
+@AtDepth(Depth.THOROUGH)
 class CommandsIT {
 
     @TempDir

@@ -23,7 +23,9 @@ import org.hito.identity.PeopleRegister;
 import org.hito.identity.PeopleRegister.NewPerson;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
 import org.hito.testing.Community;
+import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
 import org.hito.testing.TestPostgres;
 import org.junit.jupiter.api.Test;
@@ -39,6 +41,7 @@ import org.springframework.util.FileSystemUtils;
 
 /** Checks that restoring an earlier backup does not bring back erased personal data. */
 @HitoTest
+@AtDepth(Depth.THOROUGH)
 class ErasureAfterRestoreIT {
 
     @TempDir

@@ -24,6 +24,8 @@ import org.hito.platform.Sha256;
 import org.hito.platform.backup.BackupFolder;
 import org.hito.platform.backup.DatabaseOwnerCredentials;
 import org.hito.platform.backup.TakeBackup;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +34,7 @@ import org.springframework.core.env.ConfigurableEnvironment;
 
 /** Nightly backups store each evidence file once, and keep it as long as any of them needs it. */
 @HitoTest
+@AtDepth(Depth.THOROUGH)
 class NightlyBackupsIT {
 
     @TempDir
@@ -115,7 +118,7 @@ class NightlyBackupsIT {
         String sha256 = Sha256.hex(content);
         sql(
                 "INSERT INTO document (id, initiative, name, media_type, size, sha256, content, uploaded_by, uploaded_at)"
-                        + " VALUES (?, ?, 'note.txt', 'text/plain', ?, ?, ?, ?, now())",
+                        + " VALUES (?, ?, 'note.txt', 'text/plain', ?, ?, ?, ?, past_change())",
                 id,
                 stage.initiative(),
                 content.length(),

@@ -234,12 +234,12 @@ class InvitationListTest {
         jdbc.execute(
                 """
                 CREATE TEMPORARY TABLE invitation_list AS
-                SELECT '%s'::uuid AS id, id AS brought_by, 'lista.xlsx' AS file_name, now() AS at,
+                SELECT '%s'::uuid AS id, id AS brought_by, 'lista.xlsx' AS file_name, past_change() AS at,
                   ARRAY['Cargo', 'Quién'] AS header, ARRAY['', 'NAME'] AS columns,
                   '[{"number":4,"cells":["a;\\"b","Úrsula Vélez"]}]' AS lines
-                FROM person WHERE username = 'admin';
+                FROM person WHERE id = '%s';
                 """
-                                .formatted(id)
+                                .formatted(id, as.view("admin").id())
                         + new ClassPathResource("db/migration/V1330__identity_lists_as_uploads.sql")
                                 .getContentAsString(StandardCharsets.UTF_8));
 

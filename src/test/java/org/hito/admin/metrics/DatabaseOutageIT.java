@@ -24,7 +24,9 @@ import org.camunda.bpm.engine.impl.jobexecutor.SequentialJobAcquisitionRunnable;
 import org.hito.notification.smtp.MailErrorText;
 import org.hito.platform.database.DatabaseMonitor;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
 import org.hito.testing.Community;
+import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
 import org.hito.testing.PausedJobs;
 import org.hito.testing.TestPostgres;
@@ -46,6 +48,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 /** Tests the metrics, HTTP responses and log output while the database refuses every connection. */
 @HitoTest
 @ExtendWith(OutputCaptureExtension.class)
+@AtDepth(Depth.THOROUGH)
 class DatabaseOutageIT {
 
     /** Half of the time that the pool would wait. */

@@ -10,6 +10,8 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -17,6 +19,7 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 
 /** Tests the monitoring metrics on their separate port. */
 @HitoTest
+@AtDepth(Depth.CI)
 class MetricsPortIT {
 
     private final HttpClient browser = HttpClient.newHttpClient();

@@ -32,7 +32,9 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.web.DateFormatter;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
 import org.hito.testing.Community;
+import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -49,6 +51,7 @@ import org.springframework.web.util.UriUtils;
  * afterwards.
  */
 @HitoTest
+@AtDepth(Depth.CI)
 class ErasureIT {
 
     @Autowired

@@ -20,6 +20,7 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
 import org.hito.testing.Community;
 import org.hito.testing.DemoTest;
 import org.hito.testing.Depth;
@@ -33,6 +34,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** Checks that process history reads the same after it has been archived from the engine's tables, years later. */
 @DemoTest
+@AtDepth(Depth.CI)
 class StepHistoryCompactorIT {
 
     private static final String SECRET_OF_PAGE = "name=\"(_?csrf|_key)\" (value|content)=\"[^\"]*\"";

@@ -13,6 +13,8 @@ import org.hito.identity.provider.ExternalSignIn;
 import org.hito.identity.provider.VerifiedAccount;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
 import org.hito.testing.OwnContext;
 import org.junit.jupiter.api.Test;
@@ -36,6 +38,7 @@ import org.springframework.test.web.servlet.MockMvc;
             "hito.identity.roles.apps.director=roles=Hito.Director"
         })
 @OwnContext("starts with mistakes in its settings")
+@AtDepth(Depth.THOROUGH)
 class SetupWarningsIT {
 
     private static final Map<String, Object> OVERAGE = Map.of("_claim_names", Map.of("groups", "src1"));

@@ -15,7 +15,9 @@ import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.modelling.migration.OutdatedProcessFinder;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.testing.Answer;
+import org.hito.testing.AtDepth;
 import org.hito.testing.ChangedProcess;
+import org.hito.testing.Depth;
 import org.hito.testing.ReleaseTestBase;
 import org.hito.workflow.engine.ProcessStatistics.Count;
 import org.hito.workflow.logic.ChangedPhase;
@@ -28,6 +30,7 @@ import tools.jackson.databind.json.JsonMapper;
  * Checks that process statistics (step durations and paths taken) are correct for each release of the process models,
  * and that an administrator cannot infer an initiative's form answers from them.
  */
+@AtDepth(Depth.CI)
 class ProcessPerformanceIT extends ReleaseTestBase {
 
     private static final String PHASE = "/performance?model=phase-mobilisation";

@@ -15,6 +15,8 @@ import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
 import org.hito.testing.PdfUa;
 import org.hito.workflow.engine.Processes;
@@ -31,6 +33,7 @@ import org.springframework.test.web.servlet.MockMvc;
  * responses carry a warning until the change is undone.
  */
 @HitoTest
+@AtDepth(Depth.CI)
 class IntegrityVerdictTest {
 
     private static final String WARNING = "integrityWarning";

@@ -107,7 +107,7 @@ class RecordAlarmsTest {
     @Test
     void aForgedSettingIsNamedWhetherItWasInsertedChangedOrDeleted() {
         String name = "ACTIVATE_WITHOUT_VOTE";
-        String insert = "INSERT INTO community_setting (name, value, changed_at) VALUES (?, ?, now())";
+        String insert = "INSERT INTO community_setting (name, value, changed_at) VALUES (?, ?, past_change())";
         jdbc.update(insert, name, "true");
         assertThat(forgedSettings()).containsExactly(name);
         assertThat(page(auditor, "/")).contains("Ajuste de la comunidad");
@@ -133,7 +133,8 @@ class RecordAlarmsTest {
 
     @Test
     void aSettingThatAnUpgradeStoredIsLoggedByItsBaseline() {
-        jdbc.update("INSERT INTO community_setting (name, value, changed_at) VALUES ('REGION', 'Bello', now())");
+        jdbc.update(
+                "INSERT INTO community_setting (name, value, changed_at) VALUES ('REGION', 'Bello', past_change())");
         assertThat(forgedSettings()).as("the baseline has run at the start").containsExactly("REGION");
 
         scene.inTransaction(() -> {

@@ -15,7 +15,9 @@ import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.platform.Sha256;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
 import org.hito.testing.CouncilCommands;
+import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -30,6 +32,7 @@ import org.springframework.web.util.HtmlUtils;
  * Checks that the proof of a council decision (a ZIP file for auditors) can be verified with only that file and a JVM.
  */
 @HitoTest
+@AtDepth(Depth.CI)
 class DecisionProofTest {
 
     @Autowired
@@ -141,7 +144,7 @@ class DecisionProofTest {
         assertThat(proof.text("index.en.html")).contains("Part of this proof was changed outside Hito");
 
         jdbc.update(
-                "UPDATE council_round_seat SET recusal = 'DECLARED', recused_at = now() WHERE round = ? AND holder = ?",
+                "UPDATE council_round_seat SET recusal = 'DECLARED', recused_at = past_change() WHERE round = ? AND holder = ?",
                 round,
                 chair);
         assertThat(answer(chair).getStatus()).as("once recused").isEqualTo(403);

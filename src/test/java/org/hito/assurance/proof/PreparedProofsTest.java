@@ -5,7 +5,6 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
 import java.nio.file.Path;
-import java.time.Clock;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
@@ -14,6 +13,7 @@ import org.hito.assurance.proof.PreparedProofs.PreparedProof;
 import org.hito.assurance.proof.PreparedProofs.State;
 import org.hito.identity.erasure.DataErased;
 import org.hito.identity.erasure.ErasureHistory;
+import org.hito.testing.TestClock;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class PreparedProofsTest {
 
     private final ErasureHistory erasures = mock(ErasureHistory.class);
-    private final PreparedProofs shelf = new PreparedProofs(erasures, Clock.systemUTC());
+    private final PreparedProofs shelf = new PreparedProofs(erasures, TestClock.running());
     private final UUID person = UUID.randomUUID();
 
     @AfterEach

@@ -18,6 +18,8 @@ import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.platform.ActingUser;
 import org.hito.platform.CurrentUser;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +31,7 @@ import org.springframework.beans.factory.annotation.Value;
  * it needs, and matches a checkpoint saved elsewhere.
  */
 @HitoTest
+@AtDepth(Depth.CI)
 class ProofAmongCheckpointsTest {
 
     @Autowired

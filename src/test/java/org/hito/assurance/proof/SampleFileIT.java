@@ -13,7 +13,9 @@ import org.hito.audit.Checkpoints;
 import org.hito.platform.Sha256;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
 import org.hito.testing.DemoTest;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -23,6 +25,7 @@ import org.springframework.test.web.servlet.MockMvc;
  * Tests the ZIP download of a random sample of council decisions for an audit. The same seed must give the same bytes.
  */
 @DemoTest
+@AtDepth(Depth.CI)
 class SampleFileIT {
 
     private static final String DRAWN = "/audit/sample.zip?size=3&from=2020-01-01&seed=";

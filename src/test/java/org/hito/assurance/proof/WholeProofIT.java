@@ -21,6 +21,7 @@ import org.hito.identity.People;
 import org.hito.platform.ActingUser;
 import org.hito.platform.CurrentUser;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
 import org.hito.testing.DemoTest;
 import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
@@ -36,6 +37,7 @@ import org.springframework.web.util.HtmlUtils;
  * verify offline.
  */
 @DemoTest
+@AtDepth(Depth.THOROUGH)
 class WholeProofIT {
 
     private static final Pattern LINK = Pattern.compile("href=\"([^\"#:]+)");
@@ -251,7 +253,7 @@ class WholeProofIT {
                     """
                     INSERT INTO creation_dossier (id, initiative, phase, round, item, content, sha256, at)
                     SELECT gen_random_uuid(), (SELECT id FROM initiative WHERE demo LIMIT 1), 'STRATEGY', 1000 + n, gen_random_uuid(),
-                      repeat('0123456789abcdef', 131072), '', now() FROM generate_series(1, ?) n
+                      repeat('0123456789abcdef', 131072), '', past_change() FROM generate_series(1, ?) n
                     """,
                     dossiers);
             ProofContents gathered = gather.of(everything());

@@ -14,6 +14,8 @@ import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -26,6 +28,7 @@ import tools.jackson.databind.json.JsonMapper;
  * alone.
  */
 @HitoTest
+@AtDepth(Depth.CI)
 class OcelExportIT {
 
     @Autowired

@@ -24,38 +24,38 @@ class ShownFilesTest {
     /** Each statement uses the file {@code :file}, the initiative {@code :initiative} and the person {@code :person}. */
     private static final List<String> LISTED = List.of(
             """
-            INSERT INTO operation_representation VALUES (:id, 1, :initiative, 'a', 'b', 'c', 'd', 'e', '[]', 'PARTLY', NULL, ARRAY[:file], :person, now())
+            INSERT INTO operation_representation VALUES (:id, 1, :initiative, 'a', 'b', 'c', 'd', 'e', '[]', 'PARTLY', NULL, ARRAY[:file], :person, past_change())
             """,
-            "INSERT INTO operation_agreement VALUES (:initiative, 1, 'Cooperamos', :person, now())",
+            "INSERT INTO operation_agreement VALUES (:initiative, 1, 'Cooperamos', :person, past_change())",
             "INSERT INTO organisation (id, name, name_key) VALUES (:id, 'Firmante', 'firmante')",
             """
-            INSERT INTO operation_signature VALUES (:id, :initiative, 1, :id, 'Ana', '2026-01-02', true, ARRAY[:file], :person, now())
+            INSERT INTO operation_signature VALUES (:id, :initiative, 1, :id, 'Ana', '2026-01-02', true, ARRAY[:file], :person, past_change())
             """,
-            "INSERT INTO creation_arrival VALUES (:initiative, NULL, :person, now(), NULL, 'ASKED')",
+            "INSERT INTO creation_arrival VALUES (:initiative, NULL, :person, past_change(), NULL, 'ASKED')",
             "INSERT INTO creation_arrival_milestone VALUES (:initiative, 'STRATEGY', '2026-01-02', 'Consejo', NULL, ARRAY[:file])",
             """
-            INSERT INTO operation_communication VALUES (:id, :initiative, 'FIRMS', '{}', 'a', '2026-01-02', 1, ARRAY[:file], :person, now())
+            INSERT INTO operation_communication VALUES (:id, :initiative, 'FIRMS', '{}', 'a', '2026-01-02', 1, ARRAY[:file], :person, past_change())
             """,
             """
             INSERT INTO contribution (id, initiative, organisation, source, amount, currency, signed, purpose, told_by, promised_at)
-              VALUES (:id, :initiative, :id, 'PRIVATE', 9, 'COP', true, 'a', 'record-contribution', now())
+              VALUES (:id, :initiative, :id, 'PRIVATE', 9, 'COP', true, 'a', 'record-contribution', past_change())
             """,
             """
             INSERT INTO contribution_movement (id, contribution, kind, day, amount, concept, evidence, told_by, recorded_at)
-              VALUES (:id, :id, 'SPENT', '2026-01-02', 1, 'a', ARRAY[:file], 'spend-contribution', now())
+              VALUES (:id, :id, 'SPENT', '2026-01-02', 1, 'a', ARRAY[:file], 'spend-contribution', past_change())
             """,
             """
             INSERT INTO inbox_task (id, process, process_definition, process_instance, business_key, element, form, created, due_order, state)
-              VALUES ('shown-files', 'phase-strategy', '', '', :id, 'UserTask_MapCluster', 'map-cluster', now(), now(), 'OPEN')
+              VALUES ('shown-files', 'phase-strategy', '', '', :id, 'UserTask_MapCluster', 'map-cluster', past_change(), past_change(), 'OPEN')
             """,
             """
             INSERT INTO inbox_entry (id, task, process, element, form, deployment, form_version, business_key, initiative, data, author, at)
               VALUES (:id, 'shown-files', 'phase-strategy', 'UserTask_MapCluster', 'map-cluster', '', 1, :id, :initiative,
-                '{"map":["' || :file || '"]}', :person, now())
+                '{"map":["' || :file || '"]}', :person, past_change())
             """,
             """
             INSERT INTO creation_dossier (id, initiative, phase, round, item, content, sha256, at)
-            VALUES (:id, :initiative, 'STRATEGY', 9, :id, '{"map":["' || :file || '"]}', '', now())
+            VALUES (:id, :initiative, 'STRATEGY', 9, :id, '{"map":["' || :file || '"]}', '', past_change())
             """);
 
     @Autowired

@@ -107,7 +107,7 @@ class SimpleRecordTest {
     }
 
     private void insert(Notice it, Stage stage) {
-        jdbc.sql("INSERT INTO operation_communication VALUES (?, ?, 'FIRMS', '{}', ?, ?, ?, ?, ?, now())")
+        jdbc.sql("INSERT INTO operation_communication VALUES (?, ?, 'FIRMS', '{}', ?, ?, ?, ?, ?, past_change())")
                 .params(it.id(), it.initiative(), it.text(), it.day(), it.reach())
                 .param(it.files().toArray(String[]::new))
                 .param(stage.director())

@@ -1,12 +1,11 @@
 package org.hito.bench.data;
 
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.hito.testing.TestClock;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
@@ -54,7 +53,7 @@ public final class GrowingPages {
     }
 
     private static Map<String, List<String>> pages() {
-        String then = "at=" + LocalDate.now(ZoneOffset.UTC).minusDays(2);
+        String then = "at=" + TestClock.today().minusDays(2);
         Map<String, List<String>> pages = new LinkedHashMap<>();
         pages.put(
                 "director",

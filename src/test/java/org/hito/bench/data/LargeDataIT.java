@@ -8,6 +8,7 @@ import org.hito.audit.AuditLogVerifier;
 import org.hito.audit.AuditLogVerifier.Verdict;
 import org.hito.audit.Checkpoints;
 import org.hito.audit.RecordCheck;
+import org.hito.testing.AtDepth;
 import org.hito.testing.DemoTest;
 import org.hito.testing.Depth;
 import org.hito.testing.TestPostgres;
@@ -19,6 +20,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Checks that the multiplied demonstration data are as consistent as the original. */
 @DemoTest
+@AtDepth(Depth.THOROUGH)
 class LargeDataIT {
 
     private static final int TIMES = Depth.of(2, 3);

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import javax.sql.DataSource;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
 import org.hito.testing.DemoTest;
 import org.hito.testing.Depth;
 import org.hito.testing.TestPostgres;
@@ -31,6 +32,7 @@ import org.springframework.test.web.servlet.request.RequestPostProcessor;
  * run).
  */
 @DemoTest
+@AtDepth(Depth.THOROUGH)
 class PagesOfAnySizeIT {
 
     private static final int FULL = 20;

@@ -452,7 +452,8 @@ class DecisionRegisterTest {
 
     private UUID secretary(Before council) {
         UUID secretary = scene.person("secretary", "SECRETARY");
-        jdbc.sql("INSERT INTO initiative_member (initiative, person, role, since) VALUES (?, ?, 'SECRETARY', now())")
+        jdbc.sql(
+                        "INSERT INTO initiative_member (initiative, person, role, since) VALUES (?, ?, 'SECRETARY', past_change())")
                 .params(council.initiative(), secretary)
                 .update();
         return secretary;

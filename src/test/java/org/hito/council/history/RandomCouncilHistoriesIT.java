@@ -49,6 +49,7 @@ import org.hito.platform.MovableClock;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.StateConflict;
+import org.hito.testing.AtDepth;
 import org.hito.testing.CouncilCommands;
 import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
@@ -62,6 +63,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
  * can act with {@link CouncilModel}. {@code -Dcouncil.histories=1000} plays more histories, and {@code -Dcouncil.first} sets the first seed.
  */
 @HitoTest
+@AtDepth(Depth.CI)
 class RandomCouncilHistoriesIT {
 
     private static final int SEATS = 5;

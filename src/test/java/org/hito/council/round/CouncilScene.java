@@ -163,7 +163,7 @@ public class CouncilScene {
                 scene.director(),
                 () -> community.inTransaction(() -> {
                     jdbc.sql(
-                                    "INSERT INTO initiative_member (initiative, person, role, since) VALUES (?, ?, 'SECRETARY', now())")
+                                    "INSERT INTO initiative_member (initiative, person, role, since) VALUES (?, ?, 'SECRETARY', past_change())")
                             .params(scene.initiative(), secretary)
                             .update();
                     auditLog.record(AuditEntry.of(AuditStream.initiative(scene.initiative()), "initiative.team-joined")

@@ -29,6 +29,7 @@ import org.hito.platform.NotFound;
 import org.hito.platform.StateConflict;
 import org.hito.testing.CouncilCommands;
 import org.hito.testing.HitoTest;
+import org.hito.testing.TestClock;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.context.event.ApplicationEvents;
@@ -274,7 +275,7 @@ class RoundLifeTest {
     @Test
     void a_round_adjourned_to_a_day_is_called_again_on_that_day() {
         Before council = scene.council(3);
-        LocalDate day = LocalDate.now(ZoneId.of("America/Bogota")).plusDays(20);
+        LocalDate day = TestClock.today().plusDays(20);
         scene.run(council.chair(), () -> councils.adjourn(scene.last(council).id(), "Falta un estudio", day));
         clock.moveTo(
                 day.atTime(0, 1).atZone(java.time.ZoneId.of("America/Bogota")).toInstant());

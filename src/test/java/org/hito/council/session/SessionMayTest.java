@@ -12,6 +12,8 @@ import java.util.UUID;
 import org.hito.council.round.CouncilScene;
 import org.hito.council.round.CouncilScene.Before;
 import org.hito.platform.MovableClock;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -24,6 +26,7 @@ import org.springframework.transaction.support.TransactionTemplate;
  * and that all others are rejected.
  */
 @HitoTest
+@AtDepth(Depth.CI)
 class SessionMayTest {
 
     private static final String GROUNDS = "{\"data\":{\"grounds\":\"Con razones\"}}";

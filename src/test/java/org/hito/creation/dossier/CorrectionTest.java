@@ -7,8 +7,6 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 
 import com.jayway.jsonpath.JsonPath;
 import java.nio.charset.StandardCharsets;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -18,6 +16,7 @@ import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
+import org.hito.testing.TestClock;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -89,7 +88,7 @@ class CorrectionTest {
 
         String refused = correct(422, "formulate-hypothesis", it -> ((ObjectNode)
                         it.path("analyses").get(0))
-                .put("published", LocalDate.now(ZoneOffset.UTC).plusYears(1).toString()));
+                .put("published", TestClock.today().plusYears(1).toString()));
 
         assertThat(JsonPath.<List<String>>read(refused, "$.errors[*].field")).containsExactly("analyses[0].published");
     }
@@ -163,7 +162,7 @@ class CorrectionTest {
                         contributions(), "$.items[?(@.organisation.name=='Empresa Cumplida')].id")
                 .get(0);
         ObjectNode receipt = json.createObjectNode()
-                .put("day", LocalDate.now(ZoneOffset.UTC).toString())
+                .put("day", TestClock.today().toString())
                 .put("amount", 1_000_000)
                 .put("concept", "Primer giro");
         send(200, post("/api/contributions/" + id + "/receipts"), receipt);
@@ -317,7 +316,7 @@ class CorrectionTest {
                 .put("amount", amount)
                 .put("currency", "COP")
                 .put("signatory", "Quien firma")
-                .put("until", LocalDate.now(ZoneOffset.UTC).plusYears(1).toString());
+                .put("until", TestClock.today().plusYears(1).toString());
     }
 
     private static void amount(ObjectNode data, int row, int amount) {

@@ -14,6 +14,8 @@ import org.hito.identity.Tokens;
 import org.hito.initiative.Phase;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -22,6 +24,7 @@ import org.springframework.test.web.servlet.MockMvc;
 
 /** Checks that the PDF of a submitted dossier shows what the council received, with its hash. */
 @HitoTest
+@AtDepth(Depth.CI)
 class DossierPdfTest {
 
     @Autowired

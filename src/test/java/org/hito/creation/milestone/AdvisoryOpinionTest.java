@@ -199,7 +199,7 @@ class AdvisoryOpinionTest {
         send(200, chair, get("/api/opinions/" + request.id()), null);
         jdbc.sql(
                         """
-                        UPDATE council_round_seat SET recusal = 'DECLARED', recused_at = now() WHERE holder = ? AND round IN
+                        UPDATE council_round_seat SET recusal = 'DECLARED', recused_at = past_change() WHERE holder = ? AND round IN
                           (SELECT r.id FROM council_round r JOIN council_item i ON i.id = r.item WHERE i.initiative = ?
                             AND r.status = 'OPEN')
                         """)

@@ -32,6 +32,7 @@ import org.hito.initiative.Phase;
 import org.hito.platform.MovableClock;
 import org.hito.platform.StateConflict;
 import org.hito.testing.HitoTest;
+import org.hito.testing.TestClock;
 import org.hito.workflow.engine.Models;
 import org.hito.workflow.engine.Processes;
 import org.hito.workflow.engine.Processes.ProcessNode;
@@ -276,7 +277,7 @@ class InitiativeLifeTest {
         scene.workUntilNothingWaits(stage);
         Round before = scene.openRound(stage);
         Instant now = clock.instant();
-        LocalDate until = LocalDate.ofInstant(now.plus(Duration.ofDays(30)), ZoneOffset.UTC);
+        LocalDate until = LocalDate.ofInstant(now.plus(Duration.ofDays(30)), TestClock.ZONE);
         act(
                 stage,
                 () -> commands.run(
@@ -366,7 +367,7 @@ class InitiativeLifeTest {
     @Test
     void replanning_moves_the_reminder_and_stays_on_record() {
         Stage stage = scene.registered();
-        LocalDate later = LocalDate.now(ZoneOffset.UTC).plusMonths(4);
+        LocalDate later = TestClock.today().plusMonths(4);
         act(
                 stage,
                 () -> commands.run(

@@ -23,7 +23,9 @@ import org.hito.initiative.Phase;
 import org.hito.platform.MovableClock;
 import org.hito.project.proposal.ProposeProjectStart;
 import org.hito.testing.Api;
+import org.hito.testing.AtDepth;
 import org.hito.testing.Community;
+import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
 import org.hito.workflow.task.FormCommands;
 import org.hito.workflow.task.TaskForms;
@@ -40,6 +42,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** An initiative is renamed, annulled or marked as a trial, and a submission is recalled. */
 @HitoTest
+@AtDepth(Depth.CI)
 class InitiativeMistakesTest {
 
     private static final Map<String, String> GROUNDS = Map.of("grounds", "Se hizo por error.");

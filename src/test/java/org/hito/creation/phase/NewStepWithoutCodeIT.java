@@ -14,6 +14,8 @@ import org.hito.creation.dossier.FrozenDossiers;
 import org.hito.creation.dossier.ReadDossier;
 import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.initiative.Phase;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -23,6 +25,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** Checks that a step that a region adds with only a model and a form is completed, shown, frozen and audited like any other. */
 @HitoTest
+@AtDepth(Depth.CI)
 class NewStepWithoutCodeIT {
 
     private static final String FORM =

@@ -10,8 +10,6 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import com.jayway.jsonpath.JsonPath;
 import jakarta.servlet.http.Cookie;
 import java.nio.charset.StandardCharsets;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.UUID;
 import org.hito.council.rule.Vote;
@@ -23,6 +21,7 @@ import org.hito.initiative.Phase;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
 import org.hito.testing.SendsTwice;
+import org.hito.testing.TestClock;
 import org.hito.workflow.task.FormCommands;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -113,8 +112,8 @@ class CreationWebTest {
     @Test
     void aPastDateGivesTheSameErrorWhenRegisteringAndReplanning() throws Exception {
         Stage stage = scene.registered();
-        String today = LocalDate.now(ZoneOffset.UTC).toString();
-        String over = LocalDate.now(ZoneOffset.UTC).minusDays(2).toString();
+        String today = TestClock.today().toString();
+        String over = TestClock.today().minusDays(2).toString();
         for (String language : List.of("es", "en")) {
             String registering = api(
                     422,

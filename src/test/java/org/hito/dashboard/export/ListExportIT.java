@@ -12,7 +12,9 @@ import org.dhatim.fastexcel.reader.Row;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.PageLimit;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
 import org.hito.testing.DemoTest;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,6 +24,7 @@ import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.test.web.servlet.MockMvc;
 
 @DemoTest
+@AtDepth(Depth.CI)
 class ListExportIT {
 
     private static final String ENERGY = "SELECT id FROM initiative WHERE name LIKE 'Energía%'";

@@ -33,7 +33,7 @@ class YearFundsTest {
         money = new MoneyScene(beans);
         overview = "/initiatives/" + money.stage.initiative();
         jdbc.sql(
-                        "INSERT INTO resource_plan (initiative, yearly_budget, currency, years, told_at) VALUES (?, 600, 'COP', 3, now())")
+                        "INSERT INTO resource_plan (initiative, yearly_budget, currency, years, told_at) VALUES (?, 600, 'COP', 3, past_change())")
                 .param(money.stage.initiative())
                 .update();
         money.pledge(100, "due", money.today);
@@ -49,7 +49,8 @@ class YearFundsTest {
         UUID plan = plan(150, 100);
         assertBudget("600", "500");
 
-        jdbc.sql("UPDATE operation_year SET status = 'CLOSED', approved_at = now(), closed_at = now() WHERE id = ?")
+        jdbc.sql(
+                        "UPDATE operation_year SET status = 'CLOSED', approved_at = past_change(), closed_at = past_change() WHERE id = ?")
                 .param(plan)
                 .update();
         assertBudget("250", "150");
@@ -107,7 +108,7 @@ class YearFundsTest {
         jdbc.sql(
                         """
                 INSERT INTO operation_year (id, initiative, year, status, first_quarter, begun_at)
-                VALUES (?, ?, ?, 'PLANNING', 1, now())
+                VALUES (?, ?, ?, 'PLANNING', 1, past_change())
                 """)
                 .params(id, money.stage.initiative(), money.today.getYear())
                 .update();

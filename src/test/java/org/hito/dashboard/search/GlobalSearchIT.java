@@ -25,6 +25,7 @@ import org.hito.platform.TaxId;
 import org.hito.testing.Answer;
 import org.hito.testing.Api;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
 import org.hito.testing.Community;
 import org.hito.testing.DemoTest;
 import org.hito.testing.Depth;
@@ -47,6 +48,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 @DemoTest
+@AtDepth(Depth.CI)
 class GlobalSearchIT {
 
     private static final int ALL = 10_000;

@@ -6,8 +6,6 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 
 import com.jayway.jsonpath.JsonPath;
 import java.math.BigDecimal;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.BrokenBarrierException;
@@ -23,6 +21,7 @@ import org.hito.testing.As;
 import org.hito.testing.Community;
 import org.hito.testing.HitoTest;
 import org.hito.testing.SendsTwice;
+import org.hito.testing.TestClock;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -38,7 +37,7 @@ import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilde
 @ExtendWith(SendsTwice.class)
 class ContributionWebTest {
 
-    private static final String TODAY = LocalDate.now(ZoneOffset.UTC).toString();
+    private static final String TODAY = TestClock.today().toString();
 
     @Autowired
     MockMvc mvc;

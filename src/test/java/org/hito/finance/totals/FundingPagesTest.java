@@ -5,8 +5,6 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.multipart;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.UUID;
 import org.hito.creation.phase.CreationScene;
@@ -17,6 +15,7 @@ import org.hito.testing.Answer;
 import org.hito.testing.Api;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
+import org.hito.testing.TestClock;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -70,7 +69,7 @@ class FundingPagesTest {
                 302,
                 multipart("/contributions/" + made.id() + "/receipts")
                         .file(receipt)
-                        .param("day", LocalDate.now(ZoneOffset.UTC).toString())
+                        .param("day", TestClock.today().toString())
                         .param("amount", "500000")
                         .param("concept", "Primer desembolso")
                         .param("_action", "complete"));
@@ -81,7 +80,7 @@ class FundingPagesTest {
         String refused = page(
                 409,
                 post("/contributions/" + made.id() + "/spendings")
-                        .param("day", LocalDate.now(ZoneOffset.UTC).toString())
+                        .param("day", TestClock.today().toString())
                         .param("amount", "500001")
                         .param("concept", "Estudio")
                         .param("_action", "complete"));

@@ -20,6 +20,7 @@ import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
+import org.hito.testing.TestClock;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
@@ -172,8 +173,7 @@ class CommitmentsTest {
 
     /** Adds a commitment of each kind, each by its own organisation and due in a month. */
     private void commit(Stage stage, CommitmentKind... kinds) {
-        LocalDate until =
-                LocalDate.ofInstant(clock.instant(), java.time.ZoneOffset.UTC).plusDays(30);
+        LocalDate until = LocalDate.ofInstant(clock.instant(), TestClock.ZONE).plusDays(30);
         transaction.executeWithoutResult(status -> register.commitments(
                 stage.initiative(),
                 List.of(kinds).stream()

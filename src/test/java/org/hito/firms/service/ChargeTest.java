@@ -121,7 +121,8 @@ class ChargeTest {
     @Test
     void theSecretaryRecordsAPaymentButCannotChangeTheCharge(@Autowired JdbcClient jdbc) {
         UUID secretary = scene.person("secretary", "SECRETARY");
-        jdbc.sql("INSERT INTO initiative_member (initiative, person, role, since) VALUES (?, ?, 'SECRETARY', now())")
+        jdbc.sql(
+                        "INSERT INTO initiative_member (initiative, person, role, since) VALUES (?, ?, 'SECRETARY', past_change())")
                 .params(stage.initiative(), secretary)
                 .update();
         String charge = delivered("CHARGED", "");

@@ -5,7 +5,6 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 
 import com.jayway.jsonpath.JsonPath;
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -26,6 +25,7 @@ import org.hito.testing.As;
 import org.hito.testing.Community;
 import org.hito.testing.HitoTest;
 import org.hito.testing.SendsTwice;
+import org.hito.testing.TestClock;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -139,7 +139,7 @@ class ServiceDeliveryTest {
     void aGrantedExceptionAllowsOneMoreDeliveryThatReferencesIt() {
         String one = service(first, "Curso", "INNOVATION", "FREE");
         String two = service(second, "Taller", "INNOVATION", "FREE");
-        String today = LocalDate.now().toString();
+        String today = TestClock.today().toString();
         send(409, second, post("/api/services/" + two + "/overrides"), asked(firm));
         send(201, first, post("/api/service-deliveries"), delivery(one, firm, today));
         send(409, second, post("/api/service-deliveries"), delivery(two, firm, today));
@@ -162,7 +162,7 @@ class ServiceDeliveryTest {
     @Test
     void aRejectedExceptionBlocksTheDeliveryAndCanBeRequestedAgain() {
         String one = service(first, "Curso", "INNOVATION", "FREE");
-        String today = LocalDate.now().toString();
+        String today = TestClock.today().toString();
         send(201, first, post("/api/service-deliveries"), delivery(one, firm, today));
         String asked = send(201, first, post("/api/services/" + one + "/overrides"), asked(firm));
 
@@ -177,7 +177,7 @@ class ServiceDeliveryTest {
     @Test
     void theLatestDecisionOnAnExceptionAppliesUntilItIsUsed() {
         String one = service(first, "Curso", "INNOVATION", "FREE");
-        String today = LocalDate.now().toString();
+        String today = TestClock.today().toString();
         send(201, first, post("/api/service-deliveries"), delivery(one, firm, today));
         String asked = send(201, first, post("/api/services/" + one + "/overrides"), asked(firm));
         council(text(asked, "$.item"), Vote.APPROVE);
@@ -248,7 +248,7 @@ class ServiceDeliveryTest {
 
     @Test
     void the_form_offers_a_few_firms_and_takes_any_other_by_id_or_tax_id() {
-        String today = LocalDate.now().toString();
+        String today = TestClock.today().toString();
         String one = service(first, "Curso", "TRAINING", "FREE");
         for (int i = 0; i <= DeliveryFirmOptions.OFFERED; i++) {
             registered("Firma " + UUID.randomUUID(), null);

@@ -29,6 +29,8 @@ import org.hito.platform.CommunityProfile;
 import org.hito.platform.WorkingDays;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -40,6 +42,7 @@ import org.springframework.test.web.servlet.MockMvc;
 
 /** Checks that the community's settings apply everywhere and are audited. */
 @HitoTest
+@AtDepth(Depth.CI)
 class CommunityWebIT {
 
     private static final String PAGE = "/community";

@@ -20,6 +20,8 @@ import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.identity.TestPeople;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
 import org.hito.testing.OwnContext;
 import org.junit.jupiter.api.AfterAll;
@@ -42,6 +44,7 @@ import org.springframework.test.context.DynamicPropertySource;
             "hito.identity.roles.keycloak.director=groups=hito-direccion"
         })
 @OwnContext("signs in through Keycloak")
+@AtDepth(Depth.CI)
 class KeycloakIT {
 
     private static final Map<String, String> LAURA = Map.of("username", "laura", "password", "cuatro hitos");

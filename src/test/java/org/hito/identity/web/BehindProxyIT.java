@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.net.http.HttpResponse;
 import org.hito.identity.Role;
 import org.hito.identity.TestPeople;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -12,6 +14,7 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 
 /** Tests the default settings behind an HTTPS proxy on the same machine. */
 @HitoTest
+@AtDepth(Depth.CI)
 class BehindProxyIT {
 
     private static final String PASSWORD = "cuatro hitos en marcha";

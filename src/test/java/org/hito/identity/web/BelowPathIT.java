@@ -16,7 +16,9 @@ import java.util.stream.Stream;
 import org.hito.identity.Role;
 import org.hito.identity.TestPeople;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
 import org.hito.testing.DemoTest;
+import org.hito.testing.Depth;
 import org.hito.testing.OwnContext;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -32,6 +34,7 @@ import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandl
  */
 @DemoTest
 @OwnContext("runs below a context path")
+@AtDepth(Depth.THOROUGH)
 class BelowPathIT {
 
     private static final String PASSWORD = "cuatro hitos en marcha";

@@ -14,6 +14,8 @@ import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.identity.TestPeople;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -23,6 +25,7 @@ import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 @HitoTest
+@AtDepth(Depth.THOROUGH)
 class SessionsOutlastIT {
 
     private static final List<String> SHARED = List.of(

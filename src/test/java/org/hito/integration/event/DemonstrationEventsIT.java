@@ -7,7 +7,9 @@ import com.jayway.jsonpath.JsonPath;
 import java.util.List;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
 import org.hito.testing.DemoTest;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,6 +21,7 @@ import org.springframework.test.web.servlet.request.RequestPostProcessor;
  * Checks, with the demo data, that the ids and links in the event feed lead to records that the polling user may open.
  */
 @DemoTest
+@AtDepth(Depth.CI)
 class DemonstrationEventsIT {
 
     @Autowired

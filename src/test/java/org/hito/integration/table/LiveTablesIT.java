@@ -19,7 +19,9 @@ import org.hito.platform.PageOf;
 import org.hito.platform.web.Csv;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
 import org.hito.testing.DemoTest;
+import org.hito.testing.Depth;
 import org.hito.testing.ValidatesResponses;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -41,6 +43,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 @DemoTest
 @ValidatesResponses
+@AtDepth(Depth.CI)
 class LiveTablesIT {
 
     private final Map<String, String> bearers = new HashMap<>();
@@ -129,10 +132,10 @@ class LiveTablesIT {
                 """
                 WITH added AS (
                   INSERT INTO finding (id, number, title, words, owner, due, writer, written_at)
-                  VALUES (gen_random_uuid(), 900, 'Sin soporte', 'Falta', '%1$s', DATE '2020-01-01', '%3$s', now())
+                  VALUES (gen_random_uuid(), 900, 'Sin soporte', 'Falta', '%1$s', DATE '2020-01-01', '%3$s', past_change())
                   RETURNING id)
                 INSERT INTO finding_handover (finding, ordinal, owner, due, given_by, at)
-                SELECT id, 1, '%2$s', DATE '2020-02-01', '%3$s', now() FROM added
+                SELECT id, 1, '%2$s', DATE '2020-02-01', '%3$s', past_change() FROM added
                 """
                         .formatted(
                                 as.view("director").id(),
@@ -185,7 +188,7 @@ class LiveTablesIT {
                 """
                 WITH added AS (
                   INSERT INTO contribution_movement (id, contribution, kind, day, amount, concept, told_by, recorded_by, recorded_at, undone)
-                  SELECT gen_random_uuid(), c.id, m.kind, DATE '2020-01-01', 7, m.concept, 'test', p.proposer, now(), m.concept = 'undone'
+                  SELECT gen_random_uuid(), c.id, m.kind, DATE '2020-01-01', 7, m.concept, 'test', p.proposer, past_change(), m.concept = 'undone'
                   FROM contribution c JOIN project p ON p.id = c.project AND c.withdrawn_at IS NULL,
                     (VALUES ('SPENT', 'budget'), ('SPENT', 'outside'), ('SPENT', 'undone'), ('RECEIVED', 'undone')) m (kind, concept)
                   RETURNING *)

@@ -28,7 +28,9 @@ import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ReleaseStatus;
 import org.hito.platform.StateConflict;
 import org.hito.testing.Answer;
+import org.hito.testing.AtDepth;
 import org.hito.testing.Community;
+import org.hito.testing.Depth;
 import org.hito.testing.ReleaseTestBase;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -40,6 +42,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
+@AtDepth(Depth.CI)
 class ReleaseVoteIT extends ReleaseTestBase {
 
     private static final String PHASE = "bpmn/creation/phase-strategy.bpmn";

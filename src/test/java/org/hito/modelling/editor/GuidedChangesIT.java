@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.hito.modelling.release.ModelRelease;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.hito.testing.ReleaseTestBase;
 import org.hito.workflow.region.ModelFault;
 import org.junit.jupiter.api.BeforeEach;
@@ -16,6 +18,7 @@ import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilde
 import org.springframework.test.web.servlet.request.MockMvcRequestBuilders;
 
 /** Tests the model editor's form-based changes to processes, forms and decision tables, using plain HTTP form posts. */
+@AtDepth(Depth.CI)
 class GuidedChangesIT extends ReleaseTestBase {
 
     private static final String FORM = "forms/council/verify-condition.form";

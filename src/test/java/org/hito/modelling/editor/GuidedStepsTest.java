@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
 import org.hito.workflow.engine.ShippedModels;
 import org.hito.workflow.region.ModelFault;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that every change to process steps that the model editor offers gives a valid model and a tidy diagram. */
+@AtDepth(Depth.CI)
 class GuidedStepsTest {
 
     private static final String PHASE = "bpmn/creation/phase-strategy.bpmn";

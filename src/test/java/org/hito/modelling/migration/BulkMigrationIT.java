@@ -19,6 +19,7 @@ import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.initiative.Phase;
 import org.hito.modelling.release.ModelRelease;
+import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
 import org.hito.testing.PausedJobs;
 import org.junit.jupiter.api.AfterEach;
@@ -30,6 +31,7 @@ import org.springframework.beans.factory.annotation.Autowired;
  * Checks that a bulk migration of initiatives to a new model release has the result of its dry run, even if the
  * database connection is killed midway.
  */
+@AtDepth(Depth.CI)
 class BulkMigrationIT extends MigrationTestBase {
 
     private static final Duration PATIENCE = Duration.ofMinutes(3);

@@ -26,7 +26,9 @@ import org.hito.initiative.Phase;
 import org.hito.modelling.editor.GuidedEditor;
 import org.hito.platform.CommunityCalendar;
 import org.hito.testing.Answer;
+import org.hito.testing.AtDepth;
 import org.hito.testing.ChangedProcess;
+import org.hito.testing.Depth;
 import org.hito.workflow.engine.ModelsUsed;
 import org.hito.workflow.task.TaskOpened;
 import org.junit.jupiter.api.Test;
@@ -40,6 +42,7 @@ import tools.jackson.databind.JsonNode;
  * steps.
  */
 @RecordApplicationEvents
+@AtDepth(Depth.CI)
 class MigrationIT extends MigrationTestBase {
 
     private static final String SKIPPED = "STEP_SKIPPED Task_review";

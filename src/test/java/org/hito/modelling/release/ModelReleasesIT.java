@@ -15,6 +15,8 @@ import org.hito.audit.RecordCheck;
 import org.hito.council.body.Bodies;
 import org.hito.creation.phase.CreationScene;
 import org.hito.testing.Answer;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.hito.testing.ReleaseTestBase;
 import org.hito.workflow.region.ModelFault;
 import org.junit.jupiter.api.AfterEach;
@@ -34,6 +36,7 @@ import tools.jackson.databind.json.JsonMapper;
  * Tests uploading, validating, activating and rolling back model releases (versions of the processes and forms),
  * through the REST API and the pages.
  */
+@AtDepth(Depth.CI)
 class ModelReleasesIT extends ReleaseTestBase {
 
     private static final String API = "/api/model-releases";

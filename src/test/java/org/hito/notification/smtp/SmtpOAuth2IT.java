@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.hito.platform.MovableClock;
 import org.hito.platform.startup.StartupRefused;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -25,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 /** XOAUTH2 against GreenMail, with tokens from an HTTP server on loopback. */
+@AtDepth(Depth.CI)
 class SmtpOAuth2IT {
 
     private static final String MAILBOX = "hito@test.example";

@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.util.Properties;
 import javax.net.ssl.SSLContext;
 import org.hito.notification.smtp.SmtpDefaults.Login;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,6 +26,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
  * Tests when the mail sender uses TLS, and that it never sends the password to a remote server without it. The SMTP
  * server runs on loopback.
  */
+@AtDepth(Depth.CI)
 class SmtpTlsIT {
 
     private static final String STORE_PASSWORD = "for-tests";

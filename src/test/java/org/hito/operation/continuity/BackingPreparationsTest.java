@@ -123,7 +123,7 @@ class BackingPreparationsTest {
         jdbc.sql(
                         """
                         INSERT INTO inbox_entry (id, task, process, element, form, deployment, form_version, business_key, initiative, data, author, at)
-                        VALUES (:id, :task, 'phase-mobilisation', 'UserTask_FormulateHypothesis', 'formulate-hypothesis', 'd', 1, :key, :initiative, :data, :author, now())
+                        VALUES (:id, :task, 'phase-mobilisation', 'UserTask_FormulateHypothesis', 'formulate-hypothesis', 'd', 1, :key, :initiative, :data, :author, past_change())
                         """)
                 .param("id", UUID.randomUUID())
                 .param("task", UUID.randomUUID().toString())

@@ -197,7 +197,7 @@ class GoalsTest {
                 .update();
         UUID id = UUID.randomUUID();
         jdbc.sql(
-                        "INSERT INTO operation_year (id, initiative, year, status, first_quarter, begun_at) VALUES (?, ?, ?, 'PLANNING', 1, now())")
+                        "INSERT INTO operation_year (id, initiative, year, status, first_quarter, begun_at) VALUES (?, ?, ?, 'PLANNING', 1, past_change())")
                 .params(id, stage.initiative(), number)
                 .update();
         return id;

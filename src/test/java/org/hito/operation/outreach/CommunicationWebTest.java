@@ -6,7 +6,6 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 
 import com.jayway.jsonpath.JsonPath;
 import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.UUID;
 import org.hito.creation.phase.CreationScene;
@@ -14,6 +13,7 @@ import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
+import org.hito.testing.TestClock;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -27,7 +27,7 @@ import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilde
 @HitoTest
 class CommunicationWebTest {
 
-    private static final LocalDate TODAY = LocalDate.now(ZoneOffset.UTC).minusDays(1);
+    private static final LocalDate TODAY = TestClock.today().minusDays(1);
 
     @Autowired
     MockMvc mvc;
@@ -81,7 +81,7 @@ class CommunicationWebTest {
                         """
                         INSERT INTO inbox_entry (id, task, process, element, form, deployment, form_version, business_key, initiative, data, author, at)
                         VALUES (gen_random_uuid(), :key, 'phase-implementation', 'UserTask_PlanCommunication', 'plan-communication', '-', 1,
-                          :key, :initiative, :data, :author, now())
+                          :key, :initiative, :data, :author, past_change())
                         """)
                 .param("key", UUID.randomUUID().toString())
                 .param("initiative", stage.initiative())

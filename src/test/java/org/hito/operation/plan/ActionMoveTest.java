@@ -3,7 +3,6 @@ package org.hito.operation.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import java.time.Clock;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
@@ -11,6 +10,7 @@ import java.util.Set;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CommunityProfile;
 import org.hito.platform.WorkingDays;
+import org.hito.testing.TestClock;
 import org.junit.jupiter.api.Test;
 
 class ActionMoveTest {
@@ -18,7 +18,7 @@ class ActionMoveTest {
     private static final LocalDate MONDAY = LocalDate.of(2027, 2, 1);
 
     private final WorkingDays calendar = new WorkingDays(
-            new CommunityCalendar(new CommunityProfile("Prueba", ZoneId.of("America/Bogota")), Clock.systemUTC()));
+            new CommunityCalendar(new CommunityProfile("Prueba", ZoneId.of("America/Bogota")), TestClock.running()));
 
     private final YearAction study = action("Estudio", MONDAY, MONDAY, false);
     private final YearAction agreement = action("Convenio", MONDAY.plusDays(1), MONDAY.plusDays(4), true);

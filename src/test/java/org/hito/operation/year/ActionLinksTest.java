@@ -224,7 +224,7 @@ class ActionLinksTest {
                 .update();
         UUID year = UUID.randomUUID();
         jdbc.sql("INSERT INTO operation_year (id, initiative, year, status, first_quarter, goal, begun_at, approved_at)"
-                        + " VALUES (?, ?, ?, 'APPROVED', 1, 'Vender juntos', now(), now())")
+                        + " VALUES (?, ?, ?, 'APPROVED', 1, 'Vender juntos', past_change(), past_change())")
                 .params(year, stage.initiative(), YEAR)
                 .update();
         actions.plan(year, plan);

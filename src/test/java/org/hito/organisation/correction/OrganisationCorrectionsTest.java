@@ -141,7 +141,7 @@ class OrganisationCorrectionsTest {
         jdbc.update(
                 """
                 INSERT INTO business_need (id, initiative, organisation, what, source, said_on, at)
-                VALUES (?::uuid, ?, ?::uuid, 'Crédito', 'CALL', current_date, now())
+                VALUES (?::uuid, ?, ?::uuid, 'Crédito', 'CALL', CAST(past_change() AT TIME ZONE 'America/Bogota' AS date), past_change())
                 """,
                 UUID.randomUUID().toString(),
                 stage.initiative(),

@@ -144,7 +144,7 @@ class AdmissionTest {
         assertThat(standing(first)).isEqualTo("PARTICIPANT []");
         assertThat(standing(second)).isEqualTo("TO_COMPLETE [\"NO_IDENTITY\"]");
 
-        jdbc.sql("INSERT INTO organisation_identity VALUES (?, ?, ?, now())")
+        jdbc.sql("INSERT INTO organisation_identity VALUES (?, ?, ?, past_change())")
                 .params(organisation(), first.initiative(), first.director())
                 .update();
         named(second, "Envigado", true);

@@ -266,7 +266,7 @@ class OrganisationMergerTest extends AuditedCommandsCheck {
         jdbc.sql(
                         """
                         INSERT INTO enrolment (id, initiative, organisation, chain_link, requested_by, requested_at, status)
-                        VALUES (gen_random_uuid(), ?, ?::uuid, 'MACHINERY', ?, now(), 'DROPPED')
+                        VALUES (gen_random_uuid(), ?, ?::uuid, 'MACHINERY', ?, past_change(), 'DROPPED')
                         """)
                 .params(stage.initiative(), goes, stage.director())
                 .update();
@@ -346,13 +346,13 @@ class OrganisationMergerTest extends AuditedCommandsCheck {
 
     private void signedBy(String organisation, CreationScene.Stage stage) {
         jdbc.sql(
-                        "INSERT INTO operation_agreement (initiative, version, text, person, at) VALUES (?, 1, 'Derechos', ?, now())")
+                        "INSERT INTO operation_agreement (initiative, version, text, person, at) VALUES (?, 1, 'Derechos', ?, past_change())")
                 .params(stage.initiative(), stage.director())
                 .update();
         jdbc.sql(
                         """
                         INSERT INTO operation_signature (id, initiative, version, organisation, signer, signed_on, on_paper, evidence, person, at)
-                        VALUES (gen_random_uuid(), ?, 1, ?::uuid, 'Ana Ruiz', current_date, true, '{}', ?, now())
+                        VALUES (gen_random_uuid(), ?, 1, ?::uuid, 'Ana Ruiz', CAST(past_change() AT TIME ZONE 'America/Bogota' AS date), true, '{}', ?, past_change())
                         """)
                 .params(stage.initiative(), organisation, stage.director())
                 .update();

@@ -16,6 +16,8 @@ import org.hito.platform.TaxId;
 import org.hito.project.proposal.ProposeProjectStart;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
 import org.hito.workflow.task.FormCommands;
 import org.hito.workflow.task.TaskForms;
@@ -35,6 +37,7 @@ import tools.jackson.databind.node.ObjectNode;
  * rejected. It never causes a server error, and rejected input is not stored.
  */
 @HitoTest
+@AtDepth(Depth.CI)
 class HostileInputTest {
 
     private static final AtomicInteger NEXT = new AtomicInteger(630_100_000);

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.stream.IntStream;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +34,7 @@ class SimilarNameIndexTest {
     /** Comparing every pair would take 2,500 million comparisons. */
     @Test
     @Timeout(60)
+    @AtDepth(Depth.CI)
     void fiftyThousandNamesWithACommonPrefixGiveNoFalseMatches() {
         List<String> registered = IntStream.range(0, 50_000)
                 .mapToObj("comercializadora agropecuaria del oriente %05d"::formatted)

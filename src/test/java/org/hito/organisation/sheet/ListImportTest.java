@@ -14,7 +14,9 @@ import org.hito.creation.phase.CreationScene;
 import org.hito.finance.MoneyScene;
 import org.hito.organisation.register.ActorKind;
 import org.hito.platform.TaxId;
+import org.hito.testing.AtDepth;
 import org.hito.testing.Community;
+import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -324,6 +326,7 @@ class ListImportTest {
 
     /** More rows than a batch, and more entries than the audit log holds in memory. */
     @Test
+    @AtDepth(Depth.CI)
     void aLongListIsImportedAndAnnulledInBatches() {
         int rows = 2_600;
         StringBuilder file = new StringBuilder("Nombre;CIIU\n");

@@ -24,7 +24,9 @@ import org.hito.spreadsheet.table.Sheet;
 import org.hito.spreadsheet.upload.ImportProgress;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
 import org.hito.testing.Community;
+import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
 import org.hito.testing.SendsTwice;
 import org.junit.jupiter.api.Test;
@@ -62,6 +64,7 @@ class OrganisationImportTest {
     AuditLogVerifier verifier;
 
     @Test
+    @AtDepth(Depth.CI)
     void largeFileReportsItsInvalidRowsAndImportsTheValidOnesOnce() {
         String registered = "Ya Registrada " + UUID.randomUUID();
         String taken = taxId();
@@ -399,7 +402,7 @@ class OrganisationImportTest {
         jdbc.sql(
                         """
                         INSERT INTO organisation (id, name, name_key, chain_links, anchor, registered_at)
-                        VALUES (gen_random_uuid(), :name, lower(:name), '{}', false, now())
+                        VALUES (gen_random_uuid(), :name, lower(:name), '{}', false, past_change())
                         """)
                 .param("name", "Sin Clase " + mark)
                 .update();

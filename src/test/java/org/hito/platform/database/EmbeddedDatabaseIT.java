@@ -13,6 +13,8 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import org.hito.platform.startup.StartupRefused;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -20,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the embedded database with production settings. The tests share one data folder, as successive starts do. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@AtDepth(Depth.CI)
 class EmbeddedDatabaseIT {
 
     @TempDir

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.util.concurrent.atomic.AtomicLong;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,6 +16,7 @@ import org.springframework.util.unit.DataSize;
 
 /** Tests what happens when the disk fills up. The test simulates the free space. */
 @ExtendWith(OutputCaptureExtension.class)
+@AtDepth(Depth.CI)
 class FullDiskTest {
 
     private final AtomicLong free = new AtomicLong(DataSize.ofGigabytes(5).toBytes());

@@ -8,7 +8,9 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.time.Duration;
 import java.util.List;
+import org.hito.testing.AtDepth;
 import org.hito.testing.ChildJvm;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Kills a JVM with SIGKILL at critical moments while its database is open, and checks that the next start finds every
  * committed row.
  */
+@AtDepth(Depth.THOROUGH)
 class KilledStartIT {
 
     /** The files that the first start creates, in order. The process is killed as soon as each one appears. */

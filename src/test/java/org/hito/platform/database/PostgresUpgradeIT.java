@@ -14,6 +14,8 @@ import org.hito.platform.backup.DatabaseOwnerCredentials;
 import org.hito.platform.backup.LoadBackup;
 import org.hito.platform.backup.TakeBackup;
 import org.hito.platform.startup.StartupRefused;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.hito.testing.TestPostgres;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -23,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests upgrading a PostgreSQL 16 data folder with its binaries, as an earlier Hito leaves it. */
 @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
+@AtDepth(Depth.THOROUGH)
 class PostgresUpgradeIT {
 
     /** Maven copies the archive here, if one exists for this platform. */

@@ -16,6 +16,8 @@ import java.util.regex.Pattern;
 import org.hito.command.CommandHandler;
 import org.hito.platform.Secret;
 import org.hito.testing.Answer;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -88,6 +90,7 @@ class IdempotencyRulesTest {
     }
 
     @Test
+    @AtDepth(Depth.CI)
     void everyPostOfTheApiDocumentsItsKey() {
         JsonNode paths = JsonMapper.shared()
                 .readTree(Answer.of(mvc, 200, get("/v3/api-docs")))

@@ -12,7 +12,9 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import org.hito.HitoApplication;
+import org.hito.testing.AtDepth;
 import org.hito.testing.ChildJvm;
+import org.hito.testing.Depth;
 import org.hito.testing.TestPostgres;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Checks the messages that an operator gets when the application cannot start. {@code JarIT} covers a first start, and
  * {@code KilledApplicationIT} an orderly shutdown.
  */
+@AtDepth(Depth.THOROUGH)
 class ApplicationStartIT {
 
     @TempDir

@@ -14,6 +14,8 @@ import org.hito.identity.Role;
 import org.hito.identity.TestPeople;
 import org.hito.platform.MovableClock;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
 import org.hito.testing.OwnContext;
 import org.junit.jupiter.api.Test;
@@ -40,6 +42,7 @@ import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandl
             "server.tomcat.max-parameter-count=30"
         })
 @OwnContext("lowers the limits of the server")
+@AtDepth(Depth.THOROUGH)
 class RateLimitsIT {
 
     private final HttpClient http =

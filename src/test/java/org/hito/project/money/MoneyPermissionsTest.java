@@ -8,7 +8,6 @@ import com.jayway.jsonpath.JsonPath;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +28,7 @@ import org.hito.project.register.Proposal;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
+import org.hito.testing.TestClock;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -42,7 +42,7 @@ import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilde
 class MoneyPermissionsTest {
 
     private static final Instant NOW = Instant.parse("2026-03-04T15:00:00Z");
-    private static final String TODAY = LocalDate.now(ZoneOffset.UTC).toString();
+    private static final String TODAY = TestClock.today().toString();
 
     @Autowired
     MockMvc mvc;
@@ -303,7 +303,7 @@ class MoneyPermissionsTest {
 
     private UUID member(String role) {
         UUID person = scene.person(role.toLowerCase(java.util.Locale.ROOT), role);
-        jdbc.sql("INSERT INTO initiative_member (initiative, person, role, since) VALUES (?, ?, ?, now())")
+        jdbc.sql("INSERT INTO initiative_member (initiative, person, role, since) VALUES (?, ?, ?, past_change())")
                 .params(stage.initiative(), person, role)
                 .update();
         return person;

@@ -8,7 +8,6 @@ import com.jayway.jsonpath.JsonPath;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -33,6 +32,7 @@ import org.hito.project.register.Proposal;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
+import org.hito.testing.TestClock;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -215,7 +215,7 @@ class ProjectContributionRulesTest {
 
     private static String movement(String amount, String payee) {
         return "{\"data\":{\"day\":\"%s\",\"amount\":%s,\"concept\":\"Estudio\"%s}}"
-                .formatted(LocalDate.now(ZoneOffset.UTC), amount, payee == null ? "" : ",\"payee\":\"" + payee + "\"");
+                .formatted(TestClock.today(), amount, payee == null ? "" : ",\"payee\":\"" + payee + "\"");
     }
 
     private String send(int status, String path, String body) {

@@ -6,7 +6,6 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 
 import com.jayway.jsonpath.JsonPath;
 import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -19,6 +18,7 @@ import org.hito.results.measurement.LateMeasurements;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
+import org.hito.testing.TestClock;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -32,7 +32,7 @@ import tools.jackson.databind.json.JsonMapper;
 class IndicatorWebTest {
 
     private static final String TASK = "record-measurement";
-    private static final LocalDate TODAY = LocalDate.now(ZoneOffset.UTC).minusDays(1);
+    private static final LocalDate TODAY = TestClock.today().minusDays(1);
 
     @Autowired
     MockMvc mvc;

@@ -18,6 +18,8 @@ import org.hito.spreadsheet.table.Cell;
 import org.hito.spreadsheet.table.Sheet;
 import org.hito.spreadsheet.table.Workbook;
 import org.hito.testing.Archives;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -143,6 +145,7 @@ class SheetReaderTest {
     }
 
     @Test
+    @AtDepth(Depth.CI)
     void the_files_of_one_upload_share_the_limits() {
         byte[] wide = (";".repeat(1_999) + "x\n").repeat(1_600).getBytes(StandardCharsets.UTF_8);
         CellBudget used = new CellBudget();

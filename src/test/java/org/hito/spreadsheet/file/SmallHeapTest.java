@@ -15,7 +15,9 @@ import java.util.stream.Stream;
 import org.hito.platform.TooLarge;
 import org.hito.spreadsheet.table.Sheet;
 import org.hito.testing.Archives;
+import org.hito.testing.AtDepth;
 import org.hito.testing.ChildJvm;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.core.io.ClassPathResource;
@@ -24,6 +26,7 @@ import org.springframework.core.io.ClassPathResource;
  * Tests that the largest permitted spreadsheets are parsed or rejected without running out of memory. It allows 128 MB,
  * the part of a 256 MB heap that the application leaves free.
  */
+@AtDepth(Depth.THOROUGH)
 class SmallHeapTest {
 
     private static final List<String> HALF_OF_HEAP =

@@ -23,6 +23,8 @@ import org.hito.spreadsheet.value.MailCell;
 import org.hito.spreadsheet.value.NumberColumn;
 import org.hito.spreadsheet.value.PeriodParts;
 import org.hito.spreadsheet.value.YesNo;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.hito.testing.Mutator;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,6 +36,7 @@ import org.springframework.core.io.ClassPathResource;
  * Fuzz-tests the measurement import, from parsing a file to reading its values. A randomly damaged spreadsheet must
  * give a result or a clear error.
  */
+@AtDepth(Depth.CI)
 class MutatedFilesTest {
 
     private static final MessageSource TEXTS = MessageBundles.of("i18n/results");

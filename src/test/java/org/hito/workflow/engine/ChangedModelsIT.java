@@ -20,12 +20,15 @@ import org.hito.admin.JobRunner;
 import org.hito.creation.phase.CreationScene;
 import org.hito.platform.startup.StartupRefused;
 import org.hito.testing.Answer;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.hito.testing.ReleaseTestBase;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Autowired;
 
 /** Tests how a change to a chamber's customised models affects running processes and the next application startup. */
+@AtDepth(Depth.CI)
 class ChangedModelsIT extends ReleaseTestBase {
 
     private static final String MODEL = "bpmn/creation/phase-mobilisation.bpmn";

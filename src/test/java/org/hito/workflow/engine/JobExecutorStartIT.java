@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.camunda.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 import org.camunda.bpm.engine.impl.jobexecutor.JobExecutor;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
 import org.hito.testing.OwnContext;
 import org.junit.jupiter.api.Test;
@@ -15,6 +17,7 @@ import org.springframework.context.event.EventListener;
 /** Tests that jobs run only once the application is ready, not while it creates or repairs data at startup. */
 @HitoTest(properties = "hito.test.jobs=true")
 @OwnContext("observes the start of the job executor")
+@AtDepth(Depth.THOROUGH)
 class JobExecutorStartIT {
 
     @Autowired

@@ -21,6 +21,8 @@ import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.platform.AfterRequest;
 import org.hito.testing.Answer;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.hito.testing.ReleaseTestBase;
 import org.hito.workflow.engine.ModelFailure.Cause;
 import org.hito.workflow.engine.ModelIncidents.ModelIncident;
@@ -32,6 +34,7 @@ import org.springframework.web.context.request.RequestAttributes;
 import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.context.request.ServletRequestAttributes;
 
+@AtDepth(Depth.CI)
 class ModelIncidentsIT extends ReleaseTestBase {
 
     private static final String EXPLANATION = "el modelo del proceso tiene un error";

@@ -18,6 +18,8 @@ import org.camunda.bpm.engine.RuntimeService;
 import org.hito.creation.phase.CreationScene;
 import org.hito.platform.startup.StartupRefused;
 import org.hito.platform.web.SearchableMessageSource;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.hito.testing.ReleaseTestBase;
 import org.hito.workflow.region.ModelFault;
 import org.hito.workflow.region.RegionModels;
@@ -28,6 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
 
 /** Tests that a region's own models override the bundled ones, are validated against the method, and are never lost. */
+@AtDepth(Depth.CI)
 class RegionModelsIT extends ReleaseTestBase {
 
     private static final Path REGION = Path.of("src/test/resources/region");

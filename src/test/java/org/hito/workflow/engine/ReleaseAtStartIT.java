@@ -15,6 +15,8 @@ import org.camunda.bpm.engine.RepositoryService;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ReleaseStatus;
 import org.hito.platform.web.SearchableMessageSource;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.hito.testing.ReleaseTestBase;
 import org.hito.workflow.assignment.Assignees;
 import org.hito.workflow.region.RegionModels;
@@ -26,6 +28,7 @@ import org.springframework.beans.factory.annotation.Autowired;
  * Tests which release (set of customised models) is active after a restart, after an upgrade and on another application
  * instance.
  */
+@AtDepth(Depth.CI)
 class ReleaseAtStartIT extends ReleaseTestBase {
 
     private static final String MODEL = "bpmn/creation/phase-mobilisation.bpmn";

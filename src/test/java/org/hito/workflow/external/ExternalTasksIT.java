@@ -29,6 +29,8 @@ import org.hito.identity.TokenScope;
 import org.hito.identity.Tokens;
 import org.hito.project.proposal.ProposeProjectStart;
 import org.hito.testing.Answer;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.hito.testing.ReleaseTestBase;
 import org.hito.testing.ValidatesResponses;
 import org.hito.workflow.history.HistoryCheck;
@@ -45,6 +47,7 @@ import tools.jackson.databind.json.JsonMapper;
  * slow, so it follows one task through several situations.
  */
 @ValidatesResponses
+@AtDepth(Depth.CI)
 class ExternalTasksIT extends ReleaseTestBase {
 
     private static final String TOPIC = "erp-cost-centre";

@@ -17,6 +17,8 @@ import org.hito.audit.HistoryEntry;
 import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.testing.Answer;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.hito.testing.ReleaseTestBase;
 import org.hito.workflow.correction.CorrectForm;
 import org.hito.workflow.task.FormEntries;
@@ -25,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import tools.jackson.databind.node.ObjectNode;
 
+@AtDepth(Depth.CI)
 class CustomLogicEvaluatorIT extends ReleaseTestBase {
 
     private static final String NEXT = "assess-environment";

@@ -18,6 +18,8 @@ import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.creation.phase.Registrations;
 import org.hito.initiative.Phase;
 import org.hito.testing.Answer;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.hito.testing.ReleaseTestBase;
 import org.hito.workflow.engine.Models;
 import org.hito.workflow.task.CompleteTask;
@@ -32,6 +34,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Tests that the common BPMN constructs which validation accepts in {@link OrdinaryBpmnTest} also run correctly in the
  * application.
  */
+@AtDepth(Depth.CI)
 class OrdinaryBpmnIT extends ReleaseTestBase {
 
     private static final String FIRST = "UserTask_FormulateHypothesis";

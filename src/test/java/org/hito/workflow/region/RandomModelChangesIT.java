@@ -28,6 +28,7 @@ import org.hito.form.FormOption;
 import org.hito.platform.StateConflict;
 import org.hito.project.proposal.ProposeProjectStart;
 import org.hito.project.register.Projects;
+import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
 import org.hito.testing.ReleaseTestBase;
 import org.hito.workflow.history.HistoryCheck;
@@ -55,6 +56,7 @@ import tools.jackson.databind.node.ObjectNode;
  * each is migrated at different moments. {@code -Dmodel.changes=500} and {@code -Dmodel.histories=60} run more seeds,
  * and {@code -Dmodel.first-seed=17} sets the first.
  */
+@AtDepth(Depth.CI)
 class RandomModelChangesIT extends ReleaseTestBase {
 
     private static final Logger LOG = LoggerFactory.getLogger(RandomModelChangesIT.class);

@@ -32,7 +32,9 @@ import org.hito.identity.People;
 import org.hito.initiative.Phase;
 import org.hito.platform.CommunityCalendar;
 import org.hito.testing.Answer;
+import org.hito.testing.AtDepth;
 import org.hito.testing.ChangedProcess;
+import org.hito.testing.Depth;
 import org.hito.testing.ReleaseTestBase;
 import org.hito.workflow.assignment.Assignees;
 import org.hito.workflow.region.ModelFault;
@@ -49,6 +51,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Tests that the tasks, assignees, due dates and reminders that a chamber adds to a BPMN model work as modelled. */
 @RecordApplicationEvents
+@AtDepth(Depth.CI)
 class ChamberStepsIT extends ReleaseTestBase {
 
     private static final Instant MONDAY = Instant.parse("2031-02-03T15:00:00Z");

@@ -15,7 +15,9 @@ import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.initiative.Phase;
 import org.hito.testing.Answer;
+import org.hito.testing.AtDepth;
 import org.hito.testing.ChangedProcess;
+import org.hito.testing.Depth;
 import org.hito.testing.ReleaseTestBase;
 import org.hito.workflow.logic.ChangedPhase;
 import org.junit.jupiter.api.Test;
@@ -28,6 +30,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Tests that the answers from review steps which a chamber has added are shown to the people who do the next tasks, and
  * to those who decide.
  */
+@AtDepth(Depth.CI)
 class ReviewsIT extends ReleaseTestBase {
 
     private static final String PHASE = "creation/phase-mobilisation";

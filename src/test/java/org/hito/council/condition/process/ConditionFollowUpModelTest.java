@@ -17,6 +17,7 @@ import org.camunda.bpm.engine.impl.util.ClockUtil;
 import org.camunda.bpm.engine.runtime.ProcessInstance;
 import org.camunda.bpm.engine.test.Deployment;
 import org.camunda.community.process_test_coverage.junit5.platform7.ProcessEngineCoverageExtension;
+import org.hito.testing.TestClock;
 import org.hito.workflow.engine.ModelEngine;
 import org.hito.workflow.engine.StubCleanup;
 import org.junit.jupiter.api.AfterEach;
@@ -52,7 +53,7 @@ class ConditionFollowUpModelTest {
 
     @AfterEach
     void clock() {
-        ClockUtil.reset();
+        TestClock.reset();
     }
 
     @Test

@@ -122,7 +122,7 @@ class CloseInOrderTest {
         UUID year = UUID.randomUUID();
         jdbc.sql("INSERT INTO operation_year (id, initiative, year, status, outcome, first_quarter, goal,"
                         + " begun_at, approved_at) VALUES (?, ?, 2031, 'REPORTED', 'REJECTED', 1, 'Vender juntos',"
-                        + " now(), now())")
+                        + " past_change(), past_change())")
                 .params(year, stage.initiative())
                 .update();
         return new TaskFacts(

@@ -35,7 +35,7 @@ class TasksOfYearTest {
         UUID year = UUID.randomUUID();
         jdbc.sql(
                         "INSERT INTO operation_year (id, initiative, year, status, first_quarter, reported, goal, begun_at, approved_at)"
-                                + " VALUES (?, ?, 2031, 'APPROVED', 2, 2, 'Vender juntos', now(), now())")
+                                + " VALUES (?, ?, 2031, 'APPROVED', 2, 2, 'Vender juntos', past_change(), past_change())")
                 .params(year, stage.initiative())
                 .update();
         TaskRow planned = task(stage, year, "plan-year", TaskRow.State.DONE);
