@@ -1,5 +1,8 @@
 package org.hito.platform.startup;
 
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.List;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.Ordered;
@@ -10,6 +13,7 @@ public class EarlySettingsCheck implements ApplicationContextInitializer<Configu
 
     private static final String POSTGRES = "jdbc:postgresql:";
     private static final int LAST_PORT = 65_535;
+    private static final List<String> FOLDERS = List.of("hito.data-dir", "hito.models-dir", "hito.backup.folder");
 
     @Override
     public void initialize(ConfigurableApplicationContext context) {
@@ -24,6 +28,19 @@ public class EarlySettingsCheck implements ApplicationContextInitializer<Configu
             throw new StartupRefused(
                     "Hito works with PostgreSQL only: spring.datasource.url has to look like %s//localhost:5432/hito."
                             .formatted(POSTGRES));
+        }
+        FOLDERS.forEach(it -> requireFolderName(it, settings.getProperty(it, "")));
+    }
+
+    /** On a system without a locale, Java cannot encode an accent in a file name. */
+    private static void requireFolderName(String setting, String value) {
+        try {
+            Path.of(value.strip());
+        } catch (InvalidPathException e) {
+            throw new StartupRefused(
+                    "%s has a character that this system cannot use in a folder name: if it is an accent, start Hito with the environment variable LC_ALL=C.UTF-8."
+                            .formatted(setting),
+                    e);
         }
     }
 

@@ -29,6 +29,15 @@ class EarlySettingsCheckTest {
                 .hasMessageNotContaining(url + ".");
     }
 
+    /** No system allows a NUL in a name. One without a locale rejects an accent in the same way. */
+    @ParameterizedTest
+    @ValueSource(strings = {"hito.data-dir", "hito.models-dir", "hito.backup.folder"})
+    void explainsAFolderNameThatTheSystemCannotEncode(String setting) {
+        assertThatThrownBy(() -> start(setting, "/srv/C\0mara"))
+                .isInstanceOf(StartupRefused.class)
+                .hasMessageContainingAll(setting, "LC_ALL=C.UTF-8");
+    }
+
     @Test
     void acceptsValidAndUnrelatedSettings() {
         assertThatCode(() -> start("server.port", "0")).doesNotThrowAnyException();
