@@ -2,6 +2,7 @@ package org.hito;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -15,10 +16,12 @@ import org.hito.council.minutes.MinutesPdfText;
 import org.hito.journey.ApiClient;
 import org.hito.testing.As;
 import org.hito.testing.DemoTest;
+import org.hito.testing.TestClock;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -39,6 +42,15 @@ class DemonstrationTest {
     @BeforeEach
     void connect() {
         client = new ApiClient(port, as);
+    }
+
+    /** This class runs first, so it usually generates the data, which sets the clocks back for a while. */
+    @Test
+    void theDatabaseIsBackOnTheTimeOfTheTests(@Autowired JdbcClient database) {
+        Instant before = TestClock.now();
+
+        assertThat(database.sql("SELECT past_change()").query(Instant.class).single())
+                .isBetween(before, TestClock.now());
     }
 
     @Test

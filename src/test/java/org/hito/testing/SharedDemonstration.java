@@ -58,8 +58,9 @@ class SharedDemonstration implements ApplicationContextInitializer<ConfigurableA
         TestClock.runFrom(TestClock.START.minus(LEAD));
         context.addApplicationListener((ApplicationListener<ApplicationReadyEvent>) ready -> {
             try (turn;
+                    Connection reader = TestPostgres.asSuperuser(url);
                     Connection superuser = TestPostgres.asSuperuser(url)) {
-                kept.take(superuser, data);
+                kept.take(reader, data);
                 TestClock.reset();
                 TestClock.applyTo(superuser);
             } catch (IOException | SQLException e) {
