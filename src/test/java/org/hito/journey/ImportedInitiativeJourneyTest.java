@@ -19,7 +19,9 @@ import org.dhatim.fastexcel.Worksheet;
 import org.hito.creation.importing.ImportConfirmationJob;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
 import org.hito.testing.DemoTest;
+import org.hito.testing.Depth;
 import org.hito.testing.SendsTwice;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -37,6 +39,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Checks that imported initiatives continue from their current position, answering each form with its first options. */
 @DemoTest
 @ExtendWith(SendsTwice.class)
+@AtDepth(Depth.CI)
 class ImportedInitiativeJourneyTest {
 
     private static final int MOST_STEPS = 120;

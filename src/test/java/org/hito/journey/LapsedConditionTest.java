@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import org.camunda.bpm.engine.ManagementService;
 import org.camunda.bpm.engine.RuntimeService;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import tools.jackson.databind.JsonNode;
@@ -15,6 +17,7 @@ import tools.jackson.databind.JsonNode;
  * Tests a condition of a project's approval that is not met in time. It freezes the project's money until it is met or
  * waived, and no stage decision releases more meanwhile.
  */
+@AtDepth(Depth.CI)
 class LapsedConditionTest extends ProjectJourney {
 
     @Autowired

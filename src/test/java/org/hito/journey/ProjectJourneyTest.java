@@ -17,6 +17,8 @@ import org.hito.assurance.proof.UnpackedProof;
 import org.hito.audit.RecordCheck;
 import org.hito.council.condition.ConditionLapsed;
 import org.hito.council.item.ItemKind;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.hito.testing.TestClock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +31,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Runs projects with a client that knows only the API contract, the users and the form schemas. */
+@AtDepth(Depth.CI)
 class ProjectJourneyTest extends InitiativeJourney {
 
     private static final List<String> ADVISERS =

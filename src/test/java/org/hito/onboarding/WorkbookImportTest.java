@@ -17,6 +17,8 @@ import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.onboarding.TestWorkbook.Formatted;
 import org.hito.platform.InvalidData;
 import org.hito.testing.Answer;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -33,6 +35,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Tests importing an operating initiative from a workbook, the council's confirmation of the import, and undoing it.
  */
 @HitoTest
+@AtDepth(Depth.CI)
 class WorkbookImportTest {
 
     private static final String PROJECT_HEADINGS =

@@ -19,6 +19,8 @@ import org.hito.council.round.Round;
 import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.testing.Answer;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.hito.testing.ReleaseTestBase;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -34,6 +36,7 @@ import tools.jackson.databind.json.JsonMapper;
  * Tests requests (runs of chamber-defined processes) through the pages and the REST API, using the demo's process for
  * approving a trip.
  */
+@AtDepth(Depth.CI)
 class RequestsTest extends ReleaseTestBase {
 
     private static final String MODEL = "bpmn/requests/trip.bpmn";

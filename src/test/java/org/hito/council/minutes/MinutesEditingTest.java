@@ -25,7 +25,9 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.MovableClock;
 import org.hito.platform.StateConflict;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
 import org.hito.testing.Community;
+import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
 import org.hito.testing.SendsTwice;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +47,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 @HitoTest
 @ExtendWith(SendsTwice.class)
+@AtDepth(Depth.CI)
 class MinutesEditingTest {
 
     private static final Pattern TOPIC = Pattern.compile("name=\"_topic\" value=\"([^\"]*)\"");

@@ -7,8 +7,11 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.audit.Difference;
 import org.hito.council.rule.CouncilRule;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
 
+@AtDepth(Depth.CI)
 class ActingOfficersTest extends SessionFixture {
 
     @Test

@@ -19,6 +19,8 @@ import org.hito.council.rule.CouncilRule;
 import org.hito.council.rule.Rules;
 import org.hito.council.rule.Vote;
 import org.hito.testing.Answer;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.hito.testing.PdfUa;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -29,6 +31,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** What the minutes, their annex and their extracts say about a session that was held through the API. */
+@AtDepth(Depth.CI)
 class MinutesContentTest extends SessionFixture {
 
     @Autowired

@@ -9,11 +9,14 @@ import org.hito.council.rule.CouncilRule;
 import org.hito.council.rule.RulePack;
 import org.hito.council.rule.Rules;
 import org.hito.council.rule.Vote;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 
+@AtDepth(Depth.CI)
 class SessionSeatUpdaterTest extends SessionFixture {
 
     @Autowired

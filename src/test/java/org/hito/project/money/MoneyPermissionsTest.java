@@ -27,6 +27,8 @@ import org.hito.project.register.Projects;
 import org.hito.project.register.Proposal;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
 import org.hito.testing.TestClock;
 import org.junit.jupiter.api.BeforeEach;
@@ -39,6 +41,7 @@ import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilde
 
 /** Checks that every money command that the pages and the REST API offer succeeds, and every other is rejected. */
 @HitoTest
+@AtDepth(Depth.CI)
 class MoneyPermissionsTest {
 
     private static final Instant NOW = Instant.parse("2026-03-04T15:00:00Z");

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import org.camunda.bpm.model.bpmn.Bpmn;
 import org.camunda.bpm.model.bpmn.instance.FlowElement;
 import org.hito.form.FormSchema;
+import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import tools.jackson.databind.json.JsonMapper;
  * Tests backward compatibility: a chamber's folder of models that was valid for an earlier version of Hito must stay
  * valid when the standard models change.
  */
+@AtDepth(Depth.CI)
 class ReleasedModelsTest {
 
     /** The releases that have a regional folder, oldest first. */
