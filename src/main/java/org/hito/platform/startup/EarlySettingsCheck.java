@@ -35,7 +35,7 @@ public class EarlySettingsCheck implements ApplicationContextInitializer<Configu
     /** On a system without a locale, Java cannot encode an accent in a file name. */
     private static void requireFolderName(String setting, String value) {
         try {
-            Path.of(value.strip());
+            Path unused = Path.of(value.strip());
         } catch (InvalidPathException e) {
             throw new StartupRefused(
                     "%s has a character that this system cannot use in a folder name: if it is an accent, start Hito with the environment variable LC_ALL=C.UTF-8."
