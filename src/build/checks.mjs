@@ -75,6 +75,9 @@ async function run() {
     child.on("error", (failure) => (output += failure.message));
     const status = await new Promise((resolve) => child.on("close", resolve));
     write(check.name, { passed: status === 0, seconds: Math.round((Date.now() - begin) / 1000), output });
+    if (status !== 0 && check === ERROR_PRONE) {
+      console.error(`${output}\n${check.title}: failed. The tests go on, and the build will fail at its end.`);
+    }
   }
 }
 
