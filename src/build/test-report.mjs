@@ -1,19 +1,17 @@
-// Prints what one build tested and what it left out, with its times: node test-report.mjs <start of the build, as yyyyMMddHHmmss in UTC>
-import { existsSync, readFileSync, readdirSync, statSync } from "node:fs";
+// Prints what one build tested and what it left out, with its times: node test-report.mjs <hito.test.build>
+import { existsSync, readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 
 const SLOWEST = 20;
 const COMMANDS = { QUICK: "mvn verify", CI: "CI=true mvn verify", THOROUGH: "mvn verify -Pthorough" };
 const build = process.argv[2];
-const since = new Date(build.replace(/(....)(..)(..)(..)(..)(..)/, "$1-$2-$3T$4:$5:$6Z"));
 
 /** Reports of earlier builds are left out. */
 function reports(folder) {
   return (existsSync(folder) ? readdirSync(folder) : [])
     .filter((name) => name.startsWith("TEST-"))
-    .map((name) => join(folder, name))
-    .filter((file) => statSync(file).mtime >= since)
-    .map((file) => readFileSync(file, "utf8"));
+    .map((name) => readFileSync(join(folder, name), "utf8"))
+    .filter((report) => report.includes(`<property name="hito.test.build" value="${build}"/>`));
 }
 
 function testClass(report) {
