@@ -37,6 +37,15 @@ class StartDateTest {
         assertThat(StartDate.of(setting, 0)).isEqualTo(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource({"15:00:00, 0", "15:00:00.001, 0", "15:00:01.5, -1", "14:59:58.5, 2"})
+    void theShiftIsTheFewestSecondsThatReachTheStart(String machine, long seconds) {
+        Instant start = Instant.parse("2026-11-25T15:00:00Z");
+
+        assertThat(TestClock.secondsBetween(Instant.parse("2026-11-25T" + machine + "Z"), start))
+                .isEqualTo(seconds);
+    }
+
     @Test
     void aSeedRepeatsItsDateAndSeedsReachEveryMonth() {
         assertThat(StartDate.of("seed", 7)).isEqualTo(StartDate.of("seed", 7));

@@ -28,8 +28,8 @@ public final class TestClock {
             StartDate.of(System.getProperty("hito.test.date", ""), Long.getLong("hito.test.seed", 0));
 
     private static final String CHILD_SHIFT = "hito.test.shift";
-    private static final Duration SHIFT = Duration.ofSeconds(
-            Long.getLong(CHILD_SHIFT, Duration.between(Instant.now(), START).toSeconds() + 1));
+    private static final Duration SHIFT =
+            Duration.ofSeconds(Long.getLong(CHILD_SHIFT, secondsBetween(Instant.now(), START)));
 
     static {
         reset();
@@ -59,6 +59,12 @@ public final class TestClock {
     /** Lets the time run on from another moment, until {@link #reset}. */
     static void runFrom(Instant moment) {
         shift(Duration.between(Instant.now(), moment).truncatedTo(ChronoUnit.SECONDS));
+    }
+
+    /** Rounds up, so that the shifted time is never before the start. */
+    static long secondsBetween(Instant machine, Instant start) {
+        Duration difference = Duration.between(machine, start);
+        return difference.getSeconds() + Integer.signum(difference.getNano());
     }
 
     private static void shift(Duration difference) {
