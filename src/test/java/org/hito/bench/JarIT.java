@@ -25,7 +25,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.util.FileSystemUtils;
@@ -36,13 +36,13 @@ class JarIT {
 
     private static final Pattern STYLE = Pattern.compile("<link [^>]*href=\"([^\"]+\\.css[^\"]*)\"");
 
+    private static Path folder;
+    private static Path jar;
+
     private final HttpClient http = HttpClient.newHttpClient();
 
-    private Path folder;
-    private Path jar;
-
-    @BeforeEach
-    void install(@TempDir Path temporary) throws IOException {
+    @BeforeAll
+    static void install(@TempDir Path temporary) throws IOException {
         folder = Files.createDirectory(temporary.resolve("Cámara de Comercio"));
         jar = Files.copy(Server.JAR, folder.resolve("hito.jar"));
     }
@@ -130,11 +130,12 @@ class JarIT {
     @AtDepth(Depth.THOROUGH)
     void serviceStartsTwiceWithItsClassArchive() throws IOException, InterruptedException {
         Path data = folder.resolve("served");
+        Path ready = folder.resolve("served-ready");
         for (int run = 0; run < 2; run++) {
-            try (Server server = Server.hito(data, List.of("--spring.profiles.active=own"))) {
+            try (Server server = Server.service(jar, ready, data, List.of("--spring.profiles.active=own"))) {
                 assertThat(get(server, "/actuator/health", "en").body()).contains("UP");
             }
-            assertThat(Server.READY.resolve("classes.jsa")).isNotEmptyFile();
+            assertThat(ready.resolve("classes.jsa")).isNotEmptyFile();
         }
         assertThat(data.resolveSibling("served.log")).content().doesNotContain("takes longer", "[cds]");
     }

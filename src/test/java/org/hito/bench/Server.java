@@ -53,8 +53,6 @@ final class Server implements AutoCloseable {
         builder.environment()
                 .putAll(Map.of(
                         "JAVA_HOME", System.getProperty("java.home"),
-                        "HITO_JAR", JAR.toString(),
-                        "HITO_READY", READY.toString(),
                         "HITO_JAVA", String.join(" ", options())));
         process = builder.start();
         Runtime.getRuntime().addShutdownHook(new Thread(process::destroy));
@@ -85,9 +83,14 @@ final class Server implements AutoCloseable {
         return hito(data, List.of());
     }
 
-    /** Starts Hito as the service file does. */
     static Server hito(Path data, List<String> settings) throws IOException, InterruptedException {
-        return hito(List.of("sh", START.toString()), data, settings);
+        return service(JAR, READY, data, settings);
+    }
+
+    /** Starts Hito as the service file does. */
+    static Server service(Path jar, Path ready, Path data, List<String> settings)
+            throws IOException, InterruptedException {
+        return hito(List.of("env", "HITO_JAR=" + jar, "HITO_READY=" + ready, "sh", START.toString()), data, settings);
     }
 
     static Server jar(Path data, List<String> settings) throws IOException, InterruptedException {
