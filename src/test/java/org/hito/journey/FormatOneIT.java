@@ -14,6 +14,7 @@ import org.camunda.bpm.engine.RuntimeService;
 import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,7 +26,7 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Tests upgrading from the data that Hito 0.1.0 wrote; see {@code released/a10608f/README.md}. Several tests change
- * the initiative "Textil", so they always run in the same order.
+ * the initiative "Textil", so they run last, in a declared order.
  */
 @TestMethodOrder(OrderAnnotation.class)
 @AtDepth(Depth.THOROUGH)
@@ -88,6 +89,7 @@ class FormatOneIT extends ReleasedData {
     }
 
     @Test
+    @Order(Order.DEFAULT + 2)
     void operatingInitiativesStartTheirYearAutomaticallyAfterTheUpgrade() {
         List<String> operating = client.get("director", "/api/initiatives?status=OPERATING&limit=100")
                 .must(200)
@@ -139,6 +141,7 @@ class FormatOneIT extends ReleasedData {
     }
 
     @Test
+    @Order(Order.DEFAULT + 5)
     void openSessionsCanBeCompletedAfterTheUpgrade() {
         people.work("", it -> it.path("initiative").isNull(), () -> client.get("chair", "/api/sessions?limit=100")
                 .must(200)
@@ -150,6 +153,7 @@ class FormatOneIT extends ReleasedData {
 
     @ParameterizedTest
     @FieldSource("TASKS_OUTSIDE_THE_PHASES")
+    @Order(Order.DEFAULT + 4)
     void openTasksOutsideThePhasesCanBeCompletedAfterTheUpgrade(String definition) {
         String person = definition.equals("verify-condition") ? "chair" : "director";
         Predicate<JsonNode> asked = it -> it.path("definition").asString().equals(definition);
@@ -162,6 +166,7 @@ class FormatOneIT extends ReleasedData {
     }
 
     @Test
+    @Order(Order.DEFAULT + 3)
     void aRoundThatRunsOutOfTimeIsFollowedByAnother() {
         JsonNode project = project("Ante el Consejo Promotor");
         int decisions = decisions(project);
@@ -195,6 +200,7 @@ class FormatOneIT extends ReleasedData {
     }
 
     @Test
+    @Order(Order.DEFAULT + 1)
     void aConditionThatIsNotMetInTimeLapses() {
         String initiative = people.initiative("Textil");
         String condition = client.get("director", "/api/conditions?initiative=" + initiative)

@@ -10,6 +10,7 @@ import java.util.Map;
 import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.springframework.test.context.DynamicPropertyRegistry;
@@ -17,8 +18,8 @@ import org.springframework.test.context.DynamicPropertySource;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Tests upgrading from the data that Hito 0.2.0 wrote; see {@code released/18e81ffd/README.md}. Several tests change
- * the initiative "Energía", so they always run in the same order.
+ * Tests upgrading from the data that Hito 0.2.0 wrote; see {@code released/18e81ffd/README.md}. The test of the
+ * operating year runs last, because it changes what others read about the initiative "Energía".
  */
 @TestMethodOrder(OrderAnnotation.class)
 @AtDepth(Depth.THOROUGH)
@@ -49,6 +50,7 @@ class FormatTenIT extends ReleasedData {
     }
 
     @Test
+    @Order(Order.DEFAULT + 1)
     void theYearThatWasUnderWayIsReportedEvaluatedAndClosed() {
         String energy = people.initiative("Energía");
         assertThat(people.years(energy))
