@@ -3,7 +3,6 @@ package org.hito.initiative;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.LocalDate;
-import java.time.ZoneId;
 import java.util.List;
 import org.hito.initiative.MilestonePlan.Move;
 import org.hito.platform.CommunityCalendar;
@@ -19,8 +18,8 @@ class MilestonePlanTest {
     private static final LocalDate M3 = LocalDate.of(2027, 9, 1);
     private static final LocalDate M4 = LocalDate.of(2027, 12, 1);
 
-    private final WorkingDays calendar = new WorkingDays(
-            new CommunityCalendar(new CommunityProfile("Prueba", ZoneId.of("America/Bogota")), TestClock.running()));
+    private final WorkingDays calendar =
+            new WorkingDays(new CommunityCalendar(new CommunityProfile("Prueba", TestClock.ZONE), TestClock.running()));
 
     @Test
     void milestoneDateIsBoundedByTheAdjacentOpenMilestones() {

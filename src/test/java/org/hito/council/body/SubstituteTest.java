@@ -6,7 +6,6 @@ import static org.hito.council.round.CouncilScene.said;
 
 import java.time.Clock;
 import java.time.LocalDate;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.UUID;
 import org.hito.council.round.CastBallot;
@@ -25,6 +24,7 @@ import org.hito.platform.StateConflict;
 import org.hito.testing.Community;
 import org.hito.testing.CouncilCommands;
 import org.hito.testing.HitoTest;
+import org.hito.testing.TestClock;
 import org.hito.workflow.task.MyTasks;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -106,7 +106,7 @@ class SubstituteTest {
         scene.run(council.admin(), () -> {
             councils.vacate(council.seats().get(3));
             councils.giveSubstitute(
-                    council.seats().get(1), recused, LocalDate.now(clock.withZone(ZoneId.of("America/Bogota"))), null);
+                    council.seats().get(1), recused, LocalDate.now(clock.withZone(TestClock.ZONE)), null);
         });
         again(council);
 

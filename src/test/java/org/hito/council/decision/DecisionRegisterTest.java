@@ -28,6 +28,7 @@ import org.hito.testing.As;
 import org.hito.testing.CouncilCommands;
 import org.hito.testing.HitoTest;
 import org.hito.testing.PdfUa;
+import org.hito.testing.TestClock;
 import org.hito.workflow.task.InAppNotifications;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -484,7 +485,7 @@ class DecisionRegisterTest {
     }
 
     private LocalDate today() {
-        return LocalDate.ofInstant(clock.instant(), java.time.ZoneId.of("America/Bogota"));
+        return LocalDate.ofInstant(clock.instant(), TestClock.ZONE);
     }
 
     private List<UUID> ids(UUID reader, String query) {

@@ -12,7 +12,6 @@ import static org.hito.council.rule.Vote.RETURN;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.UUID;
 import org.camunda.bpm.engine.ManagementService;
@@ -258,8 +257,7 @@ class RoundLifeTest {
         UUID next = scene.person("presidenta", null);
         scene.run(
                 council.admin(),
-                () -> councils.giveSeat(
-                        council.seats().get(0), next, LocalDate.now(clock.withZone(ZoneId.of("America/Bogota")))));
+                () -> councils.giveSeat(council.seats().get(0), next, LocalDate.now(clock.withZone(TestClock.ZONE))));
 
         assertThatThrownBy(() -> scene.run(council.chair(), () -> councils.reopen(decided, "Cambió el mercado")))
                 .isInstanceOf(NotAllowed.class);
@@ -277,8 +275,7 @@ class RoundLifeTest {
         Before council = scene.council(3);
         LocalDate day = TestClock.today().plusDays(20);
         scene.run(council.chair(), () -> councils.adjourn(scene.last(council).id(), "Falta un estudio", day));
-        clock.moveTo(
-                day.atTime(0, 1).atZone(java.time.ZoneId.of("America/Bogota")).toInstant());
+        clock.moveTo(day.atTime(0, 1).atZone(TestClock.ZONE).toInstant());
         runDueTimer();
         assertThat(scene.last(council).number()).isEqualTo(2);
         assertThat(scene.last(council).open()).isTrue();
@@ -397,9 +394,7 @@ class RoundLifeTest {
         scene.run(council.admin(), () -> {
             councils.vacate(council.seats().get(3));
             councils.giveSeat(
-                    council.seats().get(3),
-                    council.director(),
-                    LocalDate.now(clock.withZone(ZoneId.of("America/Bogota"))));
+                    council.seats().get(3), council.director(), LocalDate.now(clock.withZone(TestClock.ZONE)));
         });
         scene.run(council.chair(), () -> councils.close(scene.last(council).id(), null));
         Round round = scene.last(council);

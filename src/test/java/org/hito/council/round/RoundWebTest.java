@@ -7,7 +7,6 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.put;
 
 import com.jayway.jsonpath.JsonPath;
-import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.UUID;
@@ -17,6 +16,7 @@ import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;
 import org.hito.testing.HitoTest;
 import org.hito.testing.SendsTwice;
+import org.hito.testing.TestClock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -190,7 +190,7 @@ class RoundWebTest {
 
     @Test
     void pastDatesAreRejectedButLocalTodayIsAcceptedAfterUtcMidnight() {
-        ZonedDateTime evening = ZonedDateTime.of(2027, 3, 10, 22, 0, 0, 0, ZoneId.of("America/Bogota"));
+        ZonedDateTime evening = ZonedDateTime.of(2027, 3, 10, 22, 0, 0, 0, TestClock.ZONE);
         clock.moveTo(evening.toInstant());
         Before council = scene.council(3);
         String round = path(council);

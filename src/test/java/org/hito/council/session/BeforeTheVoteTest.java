@@ -8,7 +8,6 @@ import com.jayway.jsonpath.JsonPath;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.UUID;
 import org.hito.council.round.CouncilScene;
@@ -19,6 +18,7 @@ import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
 import org.hito.testing.SendsTwice;
+import org.hito.testing.TestClock;
 import org.hito.workflow.task.InAppNotifications;
 import org.hito.workflow.task.PendingActionCollector;
 import org.junit.jupiter.api.Test;
@@ -34,8 +34,6 @@ import org.springframework.test.web.servlet.MockMvc;
 @HitoTest
 @ExtendWith(SendsTwice.class)
 class BeforeTheVoteTest {
-
-    private static final ZoneId HERE = ZoneId.of("America/Bogota");
 
     @Autowired
     CouncilScene scene;
@@ -63,13 +61,13 @@ class BeforeTheVoteTest {
         Before council = scene.council(3);
         String round = round(council);
         Instant ruled = scene.last(council).deadline();
-        LocalDate last = LocalDate.ofInstant(ruled, HERE);
+        LocalDate last = LocalDate.ofInstant(ruled, TestClock.ZONE);
         client.refused(403, council.members().get(1), post(round + "/deadline"), at(last, "17:00"));
         client.refused(
                 409,
                 council.chair(),
                 post(round + "/deadline"),
-                at(LocalDate.ofInstant(clock.instant(), HERE), "23:00"));
+                at(LocalDate.ofInstant(clock.instant(), TestClock.ZONE), "23:00"));
         client.refused(409, council.chair(), post(round + "/deadline"), at(last.plusDays(1), "08:00"));
 
         String set = client.ok(council.chair(), post(round + "/deadline"), at(last, "17:00"));

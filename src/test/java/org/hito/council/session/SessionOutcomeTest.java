@@ -22,6 +22,7 @@ import org.hito.integration.event.EventFeed;
 import org.hito.platform.MovableClock;
 import org.hito.testing.CouncilCommands;
 import org.hito.testing.HitoTest;
+import org.hito.testing.TestClock;
 import org.hito.workflow.task.PendingAction;
 import org.hito.workflow.task.PendingActionCollector;
 import org.junit.jupiter.api.Test;
@@ -178,7 +179,7 @@ class SessionOutcomeTest {
         Before council = scene.council(3);
         UUID secretary = scene.secretary(council);
         String session = client.convened(secretary, council.body());
-        LocalDate day = LocalDate.ofInstant(client.planned(session, secretary), java.time.ZoneId.of("America/Bogota"));
+        LocalDate day = LocalDate.ofInstant(client.planned(session, secretary), TestClock.ZONE);
         client.refused(403, council.members().get(1), post(session + "/move"), to(day.plusDays(7)));
         client.refused(409, secretary, post(session + "/move"), to(day));
         client.refused(409, secretary, post(session + "/move"), to(day.minusDays(4)));

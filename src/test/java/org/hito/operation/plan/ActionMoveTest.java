@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import java.time.LocalDate;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.Set;
 import org.hito.platform.CommunityCalendar;
@@ -17,8 +16,8 @@ class ActionMoveTest {
 
     private static final LocalDate MONDAY = LocalDate.of(2027, 2, 1);
 
-    private final WorkingDays calendar = new WorkingDays(
-            new CommunityCalendar(new CommunityProfile("Prueba", ZoneId.of("America/Bogota")), TestClock.running()));
+    private final WorkingDays calendar =
+            new WorkingDays(new CommunityCalendar(new CommunityProfile("Prueba", TestClock.ZONE), TestClock.running()));
 
     private final YearAction study = action("Estudio", MONDAY, MONDAY, false);
     private final YearAction agreement = action("Convenio", MONDAY.plusDays(1), MONDAY.plusDays(4), true);
