@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CyclicBarrier;
@@ -22,6 +23,7 @@ import org.hito.council.rule.Vote;
 import org.hito.council.session.AgendaStatus;
 import org.hito.council.session.Session;
 import org.hito.identity.InvalidAccountData;
+import org.hito.platform.MovableClock;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.StateConflict;
@@ -29,6 +31,7 @@ import org.hito.platform.TooManyRequests;
 import org.hito.testing.Community;
 import org.hito.testing.HitoTest;
 import org.hito.testing.PdfUa;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -65,6 +68,15 @@ class MinutesTest {
 
     @Autowired
     TransactionTemplate transaction;
+
+    @Autowired
+    MovableClock clock;
+
+    /** The scene's session has a fixed date. The votes take place once all its attendees have arrived. */
+    @BeforeEach
+    void duringTheSession() {
+        clock.moveTo(MinutesScene.BEGIN.plus(Duration.ofMinutes(50)));
+    }
 
     @Test
     void pdfContainsTheRecordedFactsOfTheSession() throws IOException {
@@ -108,8 +120,8 @@ class MinutesTest {
                         "Por devolver 0",
                         "En contra 0",
                         "Abstención 0",
-                        "Sin emitir 0",
-                        "Ausente 2");
+                        "Sin emitir 1",
+                        "Ausente 1");
         assertThat(part(minutes, "Resultados posibles después de cada paso")
                         .table()
                         .rows())

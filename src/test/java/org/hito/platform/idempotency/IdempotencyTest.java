@@ -199,7 +199,9 @@ class IdempotencyTest {
     @Test
     void keysOfReleasedTaskCompletionsAreMigrated() throws Exception {
         String migration = new ClassPathResource("db/migration/V1430__platform_idempotency_keys.sql")
-                .getContentAsString(StandardCharsets.UTF_8);
+                .getContentAsString(StandardCharsets.UTF_8)
+                // the keys expire from the time of the test, not from that of the machine
+                .replace("now()", "past_change()");
         jdbc.sql("WITH inbox_completion (person, key, task) AS (VALUES (?::uuid, ?, ?)) "
                         + migration.substring(migration.indexOf("INSERT"), migration.indexOf("DROP")))
                 .params(stage.director(), key, task)
