@@ -9,6 +9,8 @@ import org.hito.council.round.CouncilScene.Before;
 import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -20,6 +22,7 @@ import org.springframework.test.web.servlet.MockMvc;
  * and that an administrator can retry it.
  */
 @HitoTest
+@AtDepth(Depth.CI)
 class IncidentTest {
 
     private static final int TRIES = 5;

@@ -35,7 +35,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** Checks that the start page shows only the last few resolved tampering alarms, until the user dismisses them. */
 @DemoTest
-@AtDepth(Depth.CI)
+@AtDepth(Depth.THOROUGH)
 class SolvedAlarmsIT {
 
     @Autowired

@@ -10,7 +10,9 @@ import org.hito.notification.MailTest;
 import org.hito.notification.Mailbox;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
 import org.hito.testing.Community;
+import org.hito.testing.Depth;
 import org.hito.testing.RestoredCopy;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,6 +30,7 @@ import org.springframework.test.web.servlet.MockMvc;
  */
 @MailTest
 @RecordApplicationEvents
+@AtDepth(Depth.CI)
 class MessageHoldTest {
 
     private static final String BANNER = "id=\"message-hold\"";

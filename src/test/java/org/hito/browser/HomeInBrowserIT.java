@@ -18,7 +18,7 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 @BrowserTest
-@AtDepth(Depth.CI)
+@AtDepth(Depth.THOROUGH)
 class HomeInBrowserIT {
 
     @LocalServerPort

@@ -14,7 +14,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Tests the multi-step project proposal form: input is preserved, and errors link to their step. */
 @BrowserTest
-@AtDepth(Depth.CI)
+@AtDepth(Depth.THOROUGH)
 class IntakeInBrowserIT {
 
     private static final String NEXT = ".is-current .hf-step-ways .btn-primary";

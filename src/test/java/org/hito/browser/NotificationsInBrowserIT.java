@@ -14,7 +14,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Reads a mail, follows its link and chooses notification preferences in a browser. */
 @BrowserTest
-@AtDepth(Depth.CI)
+@AtDepth(Depth.THOROUGH)
 class NotificationsInBrowserIT {
 
     @LocalServerPort

@@ -17,7 +17,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
  * show of hands, counting, closing, and signing the minutes twice.
  */
 @BrowserTest
-@AtDepth(Depth.CI)
+@AtDepth(Depth.THOROUGH)
 class SessionInBrowserIT {
 
     @LocalServerPort

@@ -14,7 +14,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 
 /** A director records a visit on a phone, and discusses its follow-up. */
 @BrowserTest
-@AtDepth(Depth.CI)
+@AtDepth(Depth.THOROUGH)
 class TeamworkInBrowserIT {
 
     @LocalServerPort

@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import org.hito.assurance.proof.UnpackedProof;
 import org.hito.testing.Answer;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -21,6 +23,7 @@ import tools.jackson.databind.JsonNode;
  * Tests the audit proof of a funder's statement: a ZIP file that is verified offline by the program inside it. In a
  * project with two funders, it must prove the funder's own entries and reveal any change.
  */
+@AtDepth(Depth.CI)
 class StatementProofTest extends ProjectJourney {
 
     @TempDir

@@ -12,7 +12,9 @@ import java.util.zip.ZipInputStream;
 import org.hito.journey.ApiClient;
 import org.hito.platform.web.Csv;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
 import org.hito.testing.DemoTest;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -22,6 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Checks that the administrator's full data export is readable without Hito and contains no secrets. */
 @DemoTest
+@AtDepth(Depth.CI)
 class FullDataExportTest {
 
     @LocalServerPort

@@ -10,8 +10,11 @@ import java.util.List;
 import org.hito.council.rule.CouncilRule;
 import org.hito.council.rule.Vote;
 import org.hito.testing.Answer;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
 
+@AtDepth(Depth.CI)
 class AttendanceCorrectionTest extends SessionFixture {
 
     private String minutes;

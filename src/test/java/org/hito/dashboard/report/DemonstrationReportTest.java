@@ -12,7 +12,9 @@ import org.apache.pdfbox.text.PDFTextStripper;
 import org.hito.journey.ApiClient;
 import org.hito.platform.CommunityCalendar;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
 import org.hito.testing.DemoTest;
+import org.hito.testing.Depth;
 import org.hito.testing.PdfText;
 import org.hito.testing.PdfUa;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,6 +27,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Checks the management report that is generated from the demo data, including its page layout, totals and charts. */
 @DemoTest
+@AtDepth(Depth.CI)
 class DemonstrationReportTest {
 
     private static final Pattern BUDGET_ROW = Pattern.compile("(?m)([\\d.]+) ([\\d.]+) ([\\d.]+) \\d+\\s*$");

@@ -9,12 +9,15 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.hito.testing.TestPostgres;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Checks that sorting and searching follow Spanish rules, even in a database created without a locale. */
+@AtDepth(Depth.CI)
 class SpanishCollationTest {
 
     private static Connection database;

@@ -7,6 +7,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -16,6 +18,7 @@ import org.springframework.core.ResolvableType;
 import org.springframework.util.ClassUtils;
 
 @HitoTest
+@AtDepth(Depth.CI)
 class IndexedBeanFactoryTest {
 
     interface Source<T> {}

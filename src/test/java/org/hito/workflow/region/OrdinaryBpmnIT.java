@@ -34,7 +34,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Tests that the common BPMN constructs which validation accepts in {@link OrdinaryBpmnTest} also run correctly in the
  * application.
  */
-@AtDepth(Depth.CI)
+@AtDepth(Depth.THOROUGH)
 class OrdinaryBpmnIT extends ReleaseTestBase {
 
     private static final String FIRST = "UserTask_FormulateHypothesis";

@@ -6,7 +6,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests initiatives that start on randomly changed models. */
-@AtDepth(Depth.CI)
+@AtDepth(Depth.THOROUGH)
 class RandomModelChangesIT extends RandomHistoriesTestBase {
 
     @ParameterizedTest
