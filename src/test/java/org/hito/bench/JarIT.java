@@ -107,7 +107,7 @@ class JarIT {
                         // with -Xshare:on, the JVM fails if it cannot use the archive
                         "HITO_JAVA",
                         "-Xshare:on -XX:TieredStopAtLevel=1"));
-        // as under cron, which sets no locale
+        // the first run has no locale, as under cron
         script.environment().keySet().removeIf(it -> it.equals("LANG") || it.startsWith("LC_"));
         Set<FileTime> archived = new HashSet<>();
         for (int run = 0; run < 2; run++) {
@@ -121,6 +121,8 @@ class JarIT {
             assertThat(process.exitValue()).isZero();
             assertThat(ready.resolve("classes.jsa")).isNotEmptyFile();
             archived.add(Files.getLastModifiedTime(ready.resolve("classes.jsa")));
+            // the second has one that is not installed, as SSH can pass it
+            script.environment().put("LANG", "es_XX.UTF-8");
         }
         assertThat(archived).as("the archive is written once").hasSize(1);
     }
