@@ -25,8 +25,8 @@ public final class CheckModels {
         faults.removeIf(ModelFault::warning);
         out.println(
                 faults.isEmpty()
-                        ? folder.files().size() + " files, all of them can be used: start Hito with --hito.models-dir="
-                                + path
+                        ? "%d files, all of them can be used: start Hito with --hito.models-dir=\"%s\""
+                                .formatted(folder.files().size(), path)
                         : faults.size() + " to mend");
         return faults.isEmpty();
     }

@@ -141,7 +141,7 @@ class RegionModelsIT extends ReleaseTestBase {
 
     @Test
     void checkCommandReportsTheFaultsOfAModelFolder(@TempDir Path folder) throws IOException {
-        assertThat(said(REGION)).contains("all of them can be used");
+        assertThat(said(REGION)).contains("all of them can be used", "--hito.models-dir=\"" + REGION + "\"");
 
         Path form = Files.createDirectories(folder.resolve("forms/creation")).resolve("write-narrative.form");
         Files.writeString(
