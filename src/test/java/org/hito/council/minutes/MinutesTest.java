@@ -172,6 +172,7 @@ class MinutesTest {
                         Target.of(id),
                         new MinutesSignatureRequest(MinutesScene.PASSWORD, STATEMENT, null)));
         assertThat(as(council.chair(), id).status()).isEqualTo(MinutesStatus.APPROVED);
+        clock.advance(Duration.ofMinutes(1));
         community.run(
                 council.chair(),
                 () -> runner.run(
