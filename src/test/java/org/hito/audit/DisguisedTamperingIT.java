@@ -24,7 +24,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** Checks that the database's owner cannot hide a change by disguising it as something that the comparisons ignore. */
 @DemoTest
-@AtDepth(Depth.CI)
+@AtDepth(Depth.THOROUGH)
 class DisguisedTamperingIT {
 
     @Autowired

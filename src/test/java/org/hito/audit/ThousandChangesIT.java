@@ -44,7 +44,7 @@ import tools.jackson.databind.json.JsonMapper;
  * rolled back, so that few checks cover them all.
  */
 @DemoTest
-@AtDepth(Depth.CI)
+@AtDepth(Depth.THOROUGH)
 class ThousandChangesIT {
 
     /** The minimum. Changes are made in rounds, and a single round has many of them. */

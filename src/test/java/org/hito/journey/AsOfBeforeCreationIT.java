@@ -38,7 +38,7 @@ import org.springframework.web.util.HtmlUtils;
  * but reveals nothing to users who may not see the record today.
  */
 @DemoTest
-@AtDepth(Depth.CI)
+@AtDepth(Depth.THOROUGH)
 class AsOfBeforeCreationIT {
 
     private static final Pattern FIRST =

@@ -24,7 +24,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Checks that an initiative gets through its four creation phases and an operating year when all optional fields of the
  * phase forms are left empty.
  */
-@AtDepth(Depth.CI)
+@AtDepth(Depth.THOROUGH)
 class RequiredAnswersOnlyTest extends InitiativeJourney {
 
     private static final int MOST_TASKS = 200;

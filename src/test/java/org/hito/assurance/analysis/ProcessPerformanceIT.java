@@ -30,7 +30,7 @@ import tools.jackson.databind.json.JsonMapper;
  * Checks that process statistics (step durations and paths taken) are correct for each release of the process models,
  * and that an administrator cannot infer an initiative's form answers from them.
  */
-@AtDepth(Depth.CI)
+@AtDepth(Depth.THOROUGH)
 class ProcessPerformanceIT extends ReleaseTestBase {
 
     private static final String PHASE = "/performance?model=phase-mobilisation";

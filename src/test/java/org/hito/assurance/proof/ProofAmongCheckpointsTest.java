@@ -31,7 +31,7 @@ import org.springframework.beans.factory.annotation.Value;
  * it needs, and matches a checkpoint saved elsewhere.
  */
 @HitoTest
-@AtDepth(Depth.CI)
+@AtDepth(Depth.THOROUGH)
 class ProofAmongCheckpointsTest {
 
     @Autowired

@@ -18,7 +18,7 @@ import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilde
 import org.springframework.test.web.servlet.request.MockMvcRequestBuilders;
 
 /** Tests the model editor's form-based changes to processes, forms and decision tables, using plain HTTP form posts. */
-@AtDepth(Depth.CI)
+@AtDepth(Depth.THOROUGH)
 class GuidedChangesIT extends ReleaseTestBase {
 
     private static final String FORM = "forms/council/verify-condition.form";

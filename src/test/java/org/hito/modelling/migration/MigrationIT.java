@@ -42,7 +42,7 @@ import tools.jackson.databind.JsonNode;
  * steps.
  */
 @RecordApplicationEvents
-@AtDepth(Depth.CI)
+@AtDepth(Depth.THOROUGH)
 class MigrationIT extends MigrationTestBase {
 
     private static final String SKIPPED = "STEP_SKIPPED Task_review";

@@ -37,7 +37,7 @@ import tools.jackson.databind.node.ObjectNode;
  * rejected. It never causes a server error, and rejected input is not stored.
  */
 @HitoTest
-@AtDepth(Depth.CI)
+@AtDepth(Depth.THOROUGH)
 class HostileInputTest {
 
     private static final AtomicInteger NEXT = new AtomicInteger(630_100_000);

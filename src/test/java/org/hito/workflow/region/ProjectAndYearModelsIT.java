@@ -42,7 +42,7 @@ import org.springframework.beans.factory.annotation.Autowired;
  * Tests that projects and operating years follow their BPMN models, whether those are customised, come from an earlier
  * version of Hito, or are a mix of both.
  */
-@AtDepth(Depth.CI)
+@AtDepth(Depth.THOROUGH)
 class ProjectAndYearModelsIT extends ReleaseTestBase {
 
     private static final String RELEASED = "src/test/resources/released/18e81ffd/region";

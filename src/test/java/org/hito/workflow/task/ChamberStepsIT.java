@@ -51,7 +51,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Tests that the tasks, assignees, due dates and reminders that a chamber adds to a BPMN model work as modelled. */
 @RecordApplicationEvents
-@AtDepth(Depth.CI)
+@AtDepth(Depth.THOROUGH)
 class ChamberStepsIT extends ReleaseTestBase {
 
     private static final Instant MONDAY = Instant.parse("2031-02-03T15:00:00Z");
