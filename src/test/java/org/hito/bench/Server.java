@@ -26,7 +26,7 @@ final class Server implements AutoCloseable {
 
     static final Path JAR = Path.of("target", "hito.jar");
     /** The files that the start script prepares go here instead of next to the data. */
-    static final Path READY = JAR.resolveSibling("ready");
+    private static final Path READY = JAR.resolveSibling("ready");
 
     static final Path START = Path.of("src", "packaging", "start.sh");
     private static final Path SERVICE = START.resolveSibling("hito.service");

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.LocalDate;
 import java.util.List;
 import org.hito.initiative.MilestonePlan.Move;
-import org.hito.platform.CommunityCalendar;
-import org.hito.platform.CommunityProfile;
 import org.hito.platform.WorkingDays;
 import org.hito.testing.TestClock;
 import org.junit.jupiter.api.Test;
@@ -18,8 +16,7 @@ class MilestonePlanTest {
     private static final LocalDate M3 = LocalDate.of(2027, 9, 1);
     private static final LocalDate M4 = LocalDate.of(2027, 12, 1);
 
-    private final WorkingDays calendar =
-            new WorkingDays(new CommunityCalendar(new CommunityProfile("Prueba", TestClock.ZONE), TestClock.running()));
+    private final WorkingDays calendar = TestClock.workingDays();
 
     @Test
     void milestoneDateIsBoundedByTheAdjacentOpenMilestones() {

@@ -3,8 +3,6 @@ package org.hito.initiative;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.LocalDate;
-import org.hito.platform.CommunityCalendar;
-import org.hito.platform.CommunityProfile;
 import org.hito.platform.WorkingDays;
 import org.hito.testing.TestClock;
 import org.junit.jupiter.api.Test;
@@ -14,8 +12,7 @@ class PostponementBreakdownTest {
     /** A Monday in a month without holidays. */
     private static final LocalDate PLANNED = LocalDate.of(2031, 2, 3);
 
-    private final WorkingDays days =
-            new WorkingDays(new CommunityCalendar(new CommunityProfile("Prueba", TestClock.ZONE), TestClock.running()));
+    private final WorkingDays days = TestClock.workingDays();
 
     @Test
     void theExistingDelayEndsTodayAndExcludesTheForecast() {

@@ -11,8 +11,11 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import org.camunda.bpm.engine.impl.util.ClockUtil;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.CommunityProfile;
 import org.hito.platform.MovableClock;
 import org.hito.platform.SystemTime;
+import org.hito.platform.WorkingDays;
 
 /**
  * The time in tests. Each JVM starts at the {@link StartDate}, whatever the machine's clock says, and runs on from there. Hito,
@@ -49,6 +52,11 @@ public final class TestClock {
     /** A running clock in Hito's time zone. */
     public static Clock running() {
         return new MovableClock().withZone(ZONE);
+    }
+
+    /** The working days of a community with the default settings. */
+    public static WorkingDays workingDays() {
+        return new WorkingDays(new CommunityCalendar(new CommunityProfile("Prueba", ZONE), running()));
     }
 
     /** Returns Hito and the engine to the time of this JVM. */

@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.tuple;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Set;
-import org.hito.platform.CommunityCalendar;
-import org.hito.platform.CommunityProfile;
 import org.hito.platform.WorkingDays;
 import org.hito.testing.TestClock;
 import org.junit.jupiter.api.Test;
@@ -16,8 +14,7 @@ class ActionMoveTest {
 
     private static final LocalDate MONDAY = LocalDate.of(2027, 2, 1);
 
-    private final WorkingDays calendar =
-            new WorkingDays(new CommunityCalendar(new CommunityProfile("Prueba", TestClock.ZONE), TestClock.running()));
+    private final WorkingDays calendar = TestClock.workingDays();
 
     private final YearAction study = action("Estudio", MONDAY, MONDAY, false);
     private final YearAction agreement = action("Convenio", MONDAY.plusDays(1), MONDAY.plusDays(4), true);

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import java.time.LocalDate;
 import java.util.List;
-import org.hito.platform.CommunityCalendar;
-import org.hito.platform.CommunityProfile;
 import org.hito.platform.WorkingDays;
 import org.hito.testing.TestClock;
 import org.junit.jupiter.api.Test;
@@ -15,8 +13,7 @@ class PlanCarryOverTest {
 
     private static final LocalDate JANUARY = LocalDate.of(2027, 1, 1);
 
-    private final WorkingDays calendar =
-            new WorkingDays(new CommunityCalendar(new CommunityProfile("Prueba", TestClock.ZONE), TestClock.running()));
+    private final WorkingDays calendar = TestClock.workingDays();
 
     private final YearAction exporting = action("Exportar", "2026-02-01", "2026-03-03", false);
     private final YearAction laboratory =
