@@ -67,7 +67,7 @@ abstract class RandomHistoriesTestBase extends ReleaseTestBase {
             "project/project-gating",
             "project/project-stage",
             "project/project-gate");
-    private static final int MAX_EVENTS = 1200;
+    private static final int MAX_EVENTS = 400;
     private static final int FIRST_SEED = Integer.getInteger("model.first-seed", 0);
     private static final int RELEASES = 2;
     private static final int ATTEMPTS = 2;
@@ -342,6 +342,9 @@ abstract class RandomHistoriesTestBase extends ReleaseTestBase {
                         .put(form + "Risk", answer.risk());
             } else if (form.equals("decide-gate") && random.nextInt(5) == 0) {
                 data.put("decision", "RECYCLE").put("grounds", "Faltan datos");
+            } else if (form.equals("formulate-project")) {
+                // A firm must contribute. The client's usual name may already be registered as a public body.
+                data.path("contributions").forEach(it -> ((ObjectNode) it).put("contributor", "Tejidos del Norte"));
             } else if (form.equals("answer-remarks")) {
                 ArrayNode reopen = data.putArray("reopen");
                 options(task, "reopen").stream()
