@@ -5,13 +5,14 @@ import { join } from "node:path";
 const SLOWEST = 20;
 const COMMANDS = { QUICK: "mvn verify", CI: "CI=true mvn verify", THOROUGH: "mvn verify -Pthorough" };
 const build = process.argv[2];
+const stamp = `<property name="hito.test.build" value="${build}"/>`;
 
-/** Reports of earlier builds are left out. */
+/** Leaves out the reports of earlier builds. A class that was skipped before its JVM ran any test has no properties. */
 function reports(folder) {
   return (existsSync(folder) ? readdirSync(folder) : [])
     .filter((name) => name.startsWith("TEST-"))
     .map((name) => readFileSync(join(folder, name), "utf8"))
-    .filter((report) => report.includes(`<property name="hito.test.build" value="${build}"/>`));
+    .filter((report) => report.includes(stamp) || report.includes("<properties/>"));
 }
 
 function testClass(report) {
