@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.OffsetDateTime;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -14,9 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class WorkingDaysTest {
 
-    private static final ZoneId BOGOTA = ZoneId.of("America/Bogota");
-    private final WorkingDays days =
-            new WorkingDays(new CommunityCalendar(new CommunityProfile("Prueba", BOGOTA), TestClock.running()));
+    private final WorkingDays days = TestClock.workingDays();
 
     /** The public holidays of 2026 under Law 51 of 1983 and Law 2578 of 2026; Easter is on 5 April. */
     @Test
@@ -103,7 +100,7 @@ class WorkingDaysTest {
 
     @Test
     void changedHolidaySettingsApplyImmediately() {
-        CommunityProfile community = new CommunityProfile("Prueba", BOGOTA);
+        CommunityProfile community = new CommunityProfile("Prueba", TestClock.ZONE);
         WorkingDays theirs = new WorkingDays(new CommunityCalendar(community, TestClock.running()));
         LocalDate thursday = LocalDate.of(2026, 12, 24);
         LocalDate christmas = LocalDate.of(2026, 12, 25);
