@@ -240,6 +240,24 @@ class RecordTamperingIT {
     }
 
     @Test
+    void forgedCopiesOfAContributionsExpensesAreDetected() throws SQLException {
+        List<String> missed = owning(owner -> {
+            owner.execute("SET LOCAL session_replication_role = replica");
+            return Forgeries.missed(
+                    records,
+                    owner,
+                    "spending",
+                    """
+                    UPDATE project_spending SET payee = 'Constructora Amiga' WHERE contribution IS NOT NULL
+                    UPDATE project_spending SET purpose = 'TRAINING' WHERE contribution IS NOT NULL
+                    UPDATE project_spending s SET project = p.id FROM project p, project own WHERE s.contribution IS NOT NULL AND own.id = s.project AND p.initiative = own.initiative AND p.id <> own.id
+                    DELETE FROM project_spending WHERE contribution IS NOT NULL
+                    """);
+        });
+        assertThat(missed).isEmpty();
+    }
+
+    @Test
     void smallChangesToComparedRecordsAreDetected() throws Exception {
         holdAndFind();
         assertThat(owning(this::unnamed)).isEmpty();

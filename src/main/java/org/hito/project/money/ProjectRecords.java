@@ -32,6 +32,7 @@ import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.ledger.LedgerEntry;
+import org.hito.finance.ledger.Spendings;
 import org.hito.project.register.GateOutcome;
 import org.hito.project.register.ProjectAccess;
 import org.hito.project.register.ProjectAuditWriter;
@@ -96,6 +97,27 @@ class ProjectRecords implements RecordDeclaration {
     /** Makes the comparisons expect no rows of a project whose import was annulled. */
     private static final Comparison.Amended REMOVALS = new Comparison.Amended(
             List.of(Amendable.annulledOnly(PROJECT, "project", ProjectAuditWriter.REMOVED)), (event, value) -> value);
+
+    private static final String SHARED_EXPENSES = "SELECT * FROM project_spending WHERE contribution IS NULL";
+
+    /**
+     * The projects' copies of their contributions' expenses, with an empty row in place of a missing copy. A corrected pledge may
+     * have been in kind when it was spent, and then has no copies.
+     */
+    private static final String COPIED_EXPENSES =
+            """
+            SELECT id, project, contribution, amount, spent_on, concept, payee, contract_number, invoice_number, budget_line,
+              purpose, evidence, recorded_by, recorded_at
+            FROM project_spending WHERE contribution IS NOT NULL
+            UNION ALL
+            SELECT m.id, c.project, c.id, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL
+            FROM contribution_movement m JOIN contribution c ON c.id = m.contribution
+            WHERE m.kind = 'SPENT' AND NOT m.undone AND m.recorded_by IS NOT NULL AND m.amount > 0
+              AND c.in_kind IS NULL AND c.currency = '%s'
+              AND NOT EXISTS (SELECT 1 FROM project_spending s WHERE s.id = m.id)
+              AND NOT EXISTS (SELECT 1 FROM contribution_change h WHERE h.contribution = c.id AND h.kind = 'CORRECTED')
+            """
+                    .formatted(Spendings.CURRENCY);
 
     private static final List<String> IDEA = List.of("summary", "targetPublic", "intervention", "bottleneck");
 
@@ -503,27 +525,35 @@ class ProjectRecords implements RecordDeclaration {
                                         "recordedAt",
                                         AUTHOR),
                                 EACH,
-                                spendings(
-                                        "contribution IS NULL",
-                                        "s.amount, s.spent_on AS \"spentOn\", s.purpose AS \"spentFor\""))
+                                spendings(SHARED_EXPENSES, "s.amount, s.spent_on AS \"spentOn\""))
                         .since("documents", "spentFor", "recordedAt", "contractNumber", "invoiceNumber", "budgetLine"),
                 new Comparison(
                                 SPENDING,
                                 Set.of("actor.contribution-spent"),
                                 List.of("contribution"),
                                 List.of(
+                                        PROJECT,
                                         "moved",
+                                        "payee",
                                         "concept",
                                         "day",
                                         "documents",
+                                        "spentFor",
                                         "recordedAt",
                                         "contractNumber",
                                         "invoiceNumber",
                                         "budgetLine",
                                         AUTHOR),
                                 SOME,
-                                spendings("contribution IS NOT NULL", "s.amount AS moved, s.spent_on AS day"))
-                        .since("documents", "recordedAt", "contractNumber", "invoiceNumber", "budgetLine"));
+                                spendings(COPIED_EXPENSES, "s.amount AS moved, s.spent_on AS day"))
+                        .since(
+                                PROJECT,
+                                "payee",
+                                "documents",
+                                "recordedAt",
+                                "contractNumber",
+                                "invoiceNumber",
+                                "budgetLine"));
     }
 
     private Rows sheets(String columns, String which) {
@@ -532,14 +562,13 @@ class ProjectRecords implements RecordDeclaration {
     }
 
     /** The two kinds of audit entry use different field names for the same values. */
-    private Rows spendings(String which, String columns) {
+    private Rows spendings(String expenses, String columns) {
         return of(
                 "SELECT s.project, s.contribution, s.payee, s.concept, s.evidence AS \"documents:json\", p.initiative,"
                         + " s.contract_number AS \"contractNumber\", s.invoice_number AS \"invoiceNumber\", s.budget_line AS \"budgetLine\","
-                        + " s.recorded_at AS \"recordedAt\", s.recorded_by AS actor, "
+                        + " s.purpose AS \"spentFor\", s.recorded_at AS \"recordedAt\", s.recorded_by AS actor, "
                         + columns
-                        + " FROM project_spending s JOIN project p ON p.id = s.project WHERE s." + which
-                        + " ORDER BY s.recorded_at, s.id");
+                        + " FROM (" + expenses + ") s JOIN project p ON p.id = s.project ORDER BY s.recorded_at, s.id");
     }
 
     private Rows of(String query) {
