@@ -70,6 +70,8 @@
     <failsafe.exitTimeout>120</failsafe.exitTimeout>
     <!-- The start of the build identifies it, and is the seed of a thorough build -->
     <maven.build.timestamp.format>yyyyMMddHHmmss</maven.build.timestamp.format>
+    <!-- test-report.mjs recognises this build's reports by their time -->
+    <reportTestTimestamp>true</reportTestTimestamp>
     <!-- What runs, at which size, on which date and in which order: src/docs/developing/testing.md -->
     <hito.test.depth>QUICK</hito.test.depth>
     <hito.test.thorough>false</hito.test.thorough>

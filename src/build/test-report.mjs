@@ -5,14 +5,18 @@ import { join } from "node:path";
 const SLOWEST = 20;
 const COMMANDS = { QUICK: "mvn verify", CI: "CI=true mvn verify", THOROUGH: "mvn verify -Pthorough" };
 const build = process.argv[2];
-const stamp = `<property name="hito.test.build" value="${build}"/>`;
 
-/** Leaves out the reports of earlier builds. A class that was skipped before its JVM ran any test has no properties. */
+/** Leaves out the reports of earlier builds. */
 function reports(folder) {
   return (existsSync(folder) ? readdirSync(folder) : [])
     .filter((name) => name.startsWith("TEST-"))
     .map((name) => readFileSync(join(folder, name), "utf8"))
-    .filter((report) => report.includes(stamp) || report.includes("<properties/>"));
+    .filter((report) => startOf(report) >= build);
+}
+
+/** Has the format of the build's name, which is its start: yyyyMMddHHmmss in UTC. */
+function startOf(report) {
+  return /<testsuite [^>]*?\btimestamp="([^"]{19})/.exec(report)?.[1].replace(/\D/g, "") ?? "";
 }
 
 function testClass(report) {
