@@ -13,6 +13,7 @@ import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
 import org.hito.council.round.RoundAccess;
 import org.hito.creation.dossier.FrozenDossier;
+import org.hito.creation.dossier.FrozenDossiers;
 import org.hito.creation.dossier.VisibleDossiers;
 import org.hito.creation.phase.FormTitles;
 import org.hito.creation.phase.Registrations;
@@ -31,7 +32,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Extracts the facts for a council member's voting brief from a milestone's dossier: the form answers that an
- * initiative submits at the end of a phase. Only the answers of steps that changed since the previous submission are
+ * initiative submits at the end of a phase. Only the answers of steps that changed since the last decided submission are
  * rendered.
  */
 @Component
@@ -48,6 +49,7 @@ class MilestoneReader implements SubmissionReader {
     private final JsonMapper json;
     private final MessageSource messages;
     private final BriefTexts texts;
+    private final FrozenDossiers frozen;
 
     MilestoneReader(
             VisibleDossiers dossiers,
@@ -56,7 +58,8 @@ class MilestoneReader implements SubmissionReader {
             Documents documents,
             JsonMapper json,
             MessageSource messages,
-            BriefTexts texts) {
+            BriefTexts texts,
+            FrozenDossiers frozen) {
         this.dossiers = dossiers;
         this.rounds = rounds;
         this.forms = forms;
@@ -64,6 +67,7 @@ class MilestoneReader implements SubmissionReader {
         this.json = json;
         this.messages = messages;
         this.texts = texts;
+        this.frozen = frozen;
     }
 
     @Override
@@ -84,7 +88,8 @@ class MilestoneReader implements SubmissionReader {
             rounds.requireDocumentAccess(current.item());
         }
         JsonNode content = json.readTree(current.content());
-        FrozenDossier earlier = submitted.size() > 1 ? submitted.get(submitted.size() - 2) : null;
+        FrozenDossier earlier =
+                frozen.lastDecided(initiative, current.phase(), current.round()).orElse(null);
         return Optional.of(new Facts(
                 List.of(),
                 gaps(content),

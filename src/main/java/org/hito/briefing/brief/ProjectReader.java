@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.hito.briefing.brief.Brief.Line;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
+import org.hito.council.round.RoundList;
 import org.hito.project.document.ProjectView;
 import org.hito.project.register.ProjectAccess;
 import org.hito.project.register.ProjectSheet;
@@ -28,12 +29,14 @@ class ProjectReader implements SubmissionReader {
     private final ProjectSheets sheets;
     private final JsonMapper json;
     private final BriefTexts texts;
+    private final RoundList rounds;
 
-    ProjectReader(ProjectAccess access, ProjectSheets sheets, JsonMapper json, BriefTexts texts) {
+    ProjectReader(ProjectAccess access, ProjectSheets sheets, JsonMapper json, BriefTexts texts, RoundList rounds) {
         this.access = access;
         this.sheets = sheets;
         this.json = json;
         this.texts = texts;
+        this.rounds = rounds;
     }
 
     @Override
@@ -62,6 +65,7 @@ class ProjectReader implements SubmissionReader {
     private @Nullable Previous previous(ProjectSheet sheet, List<ProjectSheet> all) {
         return all.stream()
                 .filter(it -> it.item() != null && it.gate() == sheet.gate() && it.number() < sheet.number())
+                .filter(it -> rounds.isDecided(Objects.requireNonNull(it.item())))
                 .max(Comparator.comparingInt(ProjectSheet::number))
                 .map(it -> new Previous(
                         Objects.requireNonNull(it.item()), values(sheet).changesSince(values(it)), List.of()))

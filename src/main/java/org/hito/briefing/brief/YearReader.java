@@ -12,6 +12,7 @@ import org.hito.briefing.brief.Brief.Line;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
 import org.hito.council.round.RoundAccess;
+import org.hito.council.round.RoundList;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.year.VisibleYears;
 import org.hito.operation.year.YearDocument;
@@ -30,12 +31,14 @@ class YearReader implements SubmissionReader {
     private final RoundAccess rounds;
     private final JsonMapper json;
     private final BriefTexts texts;
+    private final RoundList decisions;
 
-    YearReader(VisibleYears years, RoundAccess rounds, JsonMapper json, BriefTexts texts) {
+    YearReader(VisibleYears years, RoundAccess rounds, JsonMapper json, BriefTexts texts, RoundList decisions) {
         this.years = years;
         this.rounds = rounds;
         this.json = json;
         this.texts = texts;
+        this.decisions = decisions;
     }
 
     @Override
@@ -62,6 +65,7 @@ class YearReader implements SubmissionReader {
                 all.stream().filter(it -> it.kind() == document.kind()).toList();
         Previous previous = sameKind.stream()
                 .filter(it -> it.item() != null && it.number() < document.number())
+                .filter(it -> decisions.isDecided(Objects.requireNonNull(it.item())))
                 .max(Comparator.comparingInt(YearDocument::number))
                 .map(it -> new Previous(
                         Objects.requireNonNull(it.item()), values(year).changesSince(values(view(it))), List.of()))

@@ -165,4 +165,9 @@ public class RoundList {
     public List<Round> of(Round round) {
         return rounds.onMatterOf(round);
     }
+
+    /** Whether the council has decided the matter. It has not if the matter was recalled. The caller checks access. */
+    public boolean isDecided(UUID item) {
+        return last(item).filter(it -> it.end().outcome() != null).isPresent();
+    }
 }

@@ -34,6 +34,7 @@ public class DossierContent {
     private final DirectorChanges directorChanges;
     private final JsonMapper json;
     private final DossierWaivers waivers;
+    private final FrozenDossiers frozen;
 
     DossierContent(
             Dossiers dossiers,
@@ -44,7 +45,8 @@ public class DossierContent {
             Documents documents,
             DirectorChanges directorChanges,
             JsonMapper json,
-            DossierWaivers waivers) {
+            DossierWaivers waivers,
+            FrozenDossiers frozen) {
         this.dossiers = dossiers;
         this.registrations = registrations;
         this.checks = checks;
@@ -54,6 +56,7 @@ public class DossierContent {
         this.directorChanges = directorChanges;
         this.json = json;
         this.waivers = waivers;
+        this.frozen = frozen;
     }
 
     /** @param round number of the submission that it is for */
@@ -86,7 +89,11 @@ public class DossierContent {
         ArrayNode entries = content.putArray("entries");
         dossiers.of(initiative.id(), phase).forEach(step -> entries.add(entry(initiative.id(), step)));
         content.set("checks", json.valueToTree(checks(initiative.id(), phase, round)));
-        content.set("remarks", json.valueToTree(remarks.on(initiative.id(), phase, round - 1)));
+        content.set(
+                "remarks",
+                json.valueToTree(frozen.lastDecided(initiative.id(), phase, round)
+                        .map(it -> remarks.on(initiative.id(), phase, it.round()))
+                        .orElse(List.of())));
         ArrayNode heard = opinions.of(initiative.id(), phase);
         if (!heard.isEmpty()) {
             content.set("opinions", heard);

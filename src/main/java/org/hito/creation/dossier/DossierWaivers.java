@@ -11,7 +11,7 @@ import org.springframework.stereotype.Component;
 
 /**
  * Lists the skipped (waived) process steps that an initiative must report to the council. Each skipped step appears in
- * the first dossier (the submission of a phase) that follows it.
+ * the first dossier (the submission of a phase) that follows it, and again if that dossier is recalled.
  */
 @Component
 class DossierWaivers {
@@ -41,7 +41,7 @@ class DossierWaivers {
                 .filter(it -> it.phase() == phase && it.round() == round)
                 .findFirst()
                 .map(reportsIt::test)
-                .orElseGet(() -> submitted.stream().noneMatch(reportsIt)
+                .orElseGet(() -> submitted.stream().filter(reportsIt).allMatch(frozen::wasWithdrawn)
                         && initiatives.get(waiver.initiative()).phase() == phase);
     }
 }

@@ -101,6 +101,29 @@ public class FrozenDossiers implements FrozenFileReferences {
                 .optional();
     }
 
+    /** The latest submission before this one on which the council has decided. Those that were recalled do not count. */
+    public Optional<FrozenDossier> lastDecided(UUID initiative, Phase phase, int beforeRound) {
+        return beforeRound <= 1
+                ? Optional.empty()
+                : jdbc.sql(
+                                """
+SELECT * FROM creation_dossier d WHERE initiative = ? AND phase = ? AND round < ?
+  AND EXISTS (SELECT 1 FROM council_round_view r WHERE r.item = d.item AND r.outcome IS NOT NULL)
+ORDER BY round DESC LIMIT 1
+""")
+                        .params(initiative, phase.name(), beforeRound)
+                        .query(ROW)
+                        .optional();
+    }
+
+    /** Whether the submission was recalled, so that the council did not decide on it. */
+    boolean wasWithdrawn(FrozenDossier dossier) {
+        return jdbc.sql("SELECT EXISTS (SELECT 1 FROM council_round_view WHERE item = ? AND status = 'WITHDRAWN')")
+                .param(dossier.item())
+                .query(Boolean.class)
+                .single();
+    }
+
     /** Lists the submissions without their content, oldest first. */
     public List<Submission> submissions(Collection<UUID> initiatives) {
         return jdbc.sql(

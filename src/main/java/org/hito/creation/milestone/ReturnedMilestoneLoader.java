@@ -1,9 +1,11 @@
 package org.hito.creation.milestone;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.creation.dossier.Dossiers;
+import org.hito.creation.dossier.FrozenDossiers;
 import org.hito.creation.phase.FormTitles;
 import org.hito.creation.phase.PhaseModels;
 import org.hito.creation.phase.Remarks;
@@ -28,24 +30,49 @@ public class ReturnedMilestoneLoader {
     private final Dossiers dossiers;
     private final FormTitles titles;
     private final MessageSource messages;
+    private final FrozenDossiers frozen;
 
     ReturnedMilestoneLoader(
-            Initiatives initiatives, Remarks remarks, Dossiers dossiers, FormTitles titles, MessageSource messages) {
+            Initiatives initiatives,
+            Remarks remarks,
+            Dossiers dossiers,
+            FormTitles titles,
+            MessageSource messages,
+            FrozenDossiers frozen) {
         this.initiatives = initiatives;
         this.remarks = remarks;
         this.dossiers = dossiers;
         this.titles = titles;
         this.messages = messages;
+        this.frozen = frozen;
     }
 
-    /** Returns the remarks of the last return. If there are none, the return or recall itself is listed, to be answered. */
+    /** Returns the remarks of the last return, or the return itself if it had none. A recall since then is listed last, to be answered too. */
     public List<Remarks.Numbered> remarks(UUID initiative, Phase phase) {
         Milestone milestone = initiatives.get(initiative).milestone(phase);
         if (milestone.status() == MilestoneStatus.PENDING) {
-            return List.of(new Remarks.Numbered(1, text("submitter"), text("recalled")));
+            List<Remarks.Numbered> rows = new ArrayList<>(frozen.lastDecided(initiative, phase, milestone.round())
+                    .map(it -> remarks.on(initiative, phase, it.round()))
+                    .orElse(List.of()));
+            rows.add(new Remarks.Numbered(rows.size() + 1, text("submitter"), text("recalled")));
+            return rows;
         }
         List<Remarks.Numbered> written = remarks.on(initiative, phase, milestone.round());
         return written.isEmpty() ? List.of(new Remarks.Numbered(1, text("council"), text("no-remark"))) : written;
+    }
+
+    /** The answers that the recalled submission gave to the council's remarks, in their order. Empty after a return. */
+    public List<String> earlierAnswers(UUID initiative, Phase phase) {
+        if (initiatives.get(initiative).milestone(phase).status() != MilestoneStatus.PENDING) {
+            return List.of();
+        }
+        return dossiers.of(initiative, phase).stream()
+                .map(Dossiers.Step::entry)
+                .filter(it -> it.form().equals("answer-remarks"))
+                .flatMap(it -> it.data().path("remarks").valueStream())
+                .limit(remarks(initiative, phase).size() - 1L)
+                .map(it -> it.path("answer").asString(""))
+                .toList();
     }
 
     /** Steps of the phase that were done, by their forms. */

@@ -48,6 +48,10 @@ class AnswerRemarksHandler implements FormHandler<AnswerRemarksForm> {
                 .put("number", it.number())
                 .put("from", it.institution())
                 .put("remark", it.remark()));
+        List<String> answers = returned.earlierAnswers(task.initiativeId(), phase);
+        for (int row = 0; row < answers.size(); row++) {
+            ((ObjectNode) rows.get(row)).put("answer", answers.get(row));
+        }
         return new FormPrefill(
                 data, Map.of("reopenSteps", repeatable.among(returned.steps(task.initiativeId(), phase), task)));
     }

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.creation.dossier.Dossiers;
+import org.hito.creation.dossier.FrozenDossier;
+import org.hito.creation.dossier.FrozenDossiers;
 import org.hito.creation.phase.FormTitles;
 import org.hito.creation.phase.PhaseModels;
 import org.hito.creation.phase.Remarks;
@@ -31,6 +33,7 @@ class PhaseTaskAside implements TaskAside {
     private final FormTitles titles;
     private final MessageSource messages;
     private final VoteDelayMessages voteDelayMessages;
+    private final FrozenDossiers frozen;
 
     PhaseTaskAside(
             Initiatives initiatives,
@@ -38,13 +41,15 @@ class PhaseTaskAside implements TaskAside {
             Dossiers dossiers,
             FormTitles titles,
             MessageSource messages,
-            VoteDelayMessages voteDelayMessages) {
+            VoteDelayMessages voteDelayMessages,
+            FrozenDossiers frozen) {
         this.initiatives = initiatives;
         this.remarks = remarks;
         this.dossiers = dossiers;
         this.titles = titles;
         this.messages = messages;
         this.voteDelayMessages = voteDelayMessages;
+        this.frozen = frozen;
     }
 
     @Override
@@ -55,7 +60,10 @@ class PhaseTaskAside implements TaskAside {
         }
         List<Section> sections = new ArrayList<>();
         UUID initiative = task.initiativeId();
-        int round = initiatives.get(initiative).milestone(phase.get()).round();
+        int next = initiatives.get(initiative).milestone(phase.get()).round() + 1;
+        int round = frozen.lastDecided(initiative, phase.get(), next)
+                .map(FrozenDossier::round)
+                .orElse(0);
         sections.add(new Section(text("creation.aside.remarks", round), true, remarks(initiative, phase.get(), round)));
         sections.add(new Section(text("creation.aside.dossier"), false, steps(initiative, phase.get())));
         return sections;
