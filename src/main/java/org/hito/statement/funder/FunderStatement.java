@@ -68,7 +68,7 @@ public record FunderStatement(
             BigDecimal sharedExpenses,
             BigDecimal unfunded) {}
 
-    /** @param number of the decision within its project */
+    /** @param number of the decision within its project, or 0 for all that was released before the project's import */
     @Schema(name = "StatementRelease")
     public record Release(int number, Gate gate, LocalDate day, BigDecimal amount) {}
 

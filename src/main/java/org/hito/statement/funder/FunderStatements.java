@@ -1,5 +1,6 @@
 package org.hito.statement.funder;
 
+import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +19,9 @@ import org.hito.finance.statement.StatementQueries;
 import org.hito.finance.statement.StatementScope;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.organisation.register.ActorKind;
+import org.hito.organisation.register.NormalisedNumbers;
 import org.hito.platform.BadInput;
+import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
 import org.hito.platform.NotFound;
 import org.hito.platform.web.DateFormatter;
@@ -45,6 +48,7 @@ public class FunderStatements {
     private final DateFormatter dateFormatter;
     private final StatementSources sources;
     private final StatementDifferences differences;
+    private final CommunityCalendar calendar;
 
     FunderStatements(
             Funders funders,
@@ -54,7 +58,8 @@ public class FunderStatements {
             Projects projects,
             DateFormatter dateFormatter,
             StatementSources sources,
-            StatementDifferences differences) {
+            StatementDifferences differences,
+            CommunityCalendar calendar) {
         this.funders = funders;
         this.queries = queries;
         this.outcomes = outcomes;
@@ -63,6 +68,7 @@ public class FunderStatements {
         this.dateFormatter = dateFormatter;
         this.sources = sources;
         this.differences = differences;
+        this.calendar = calendar;
     }
 
     public FunderStatement of(String organisation, StatementScope scope) {
@@ -137,12 +143,24 @@ public class FunderStatements {
                         (int) project.partners().stream()
                                 .filter(it -> it.kind() == ActorKind.FIRM)
                                 .count(),
-                        releases.getOrDefault(project.id(), List.of()).stream()
+                        withEarlierRelease(project, releases.getOrDefault(project.id(), List.of()))
                                 .filter(it -> scope.reaches(it.day()))
                                 .toList(),
                         statementLedger.sharedExpenses(project.id(), scope),
                         statementLedger.unfunded(project.id(), scope)))
                 .toList();
+    }
+
+    /** What was released before a project's import has no decision in Hito, and counts from the project's start. */
+    private Stream<Release> withEarlierRelease(Project project, List<Release> decided) {
+        BigDecimal amount =
+                decided.stream().map(Release::amount).reduce(project.budget().released(), BigDecimal::subtract);
+        return Stream.concat(
+                Stream.ofNullable(project.earlier())
+                        .filter(it -> amount.signum() > 0)
+                        .map(it -> new Release(
+                                0, it.gate(), calendar.dayOf(project.proposedAt()), NormalisedNumbers.number(amount))),
+                decided.stream());
     }
 
     private static Stream<String> evidence(StatementAccount statementAccount) {
