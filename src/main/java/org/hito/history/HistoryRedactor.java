@@ -62,6 +62,7 @@ class HistoryRedactor {
             "decidedAt",
             "decidedBy",
             "gateRule",
+            "beforeGate",
             "gateDecider",
             "score",
             "until",
@@ -106,6 +107,7 @@ class HistoryRedactor {
             "chosen",
             "objection");
 
+    private static final Set<String> GROUNDS = Set.of("grounds");
     private static final Set<String> REPEATED = Set.of("values");
     private static final Set<String> SECRET_VOTES = Set.of("secretVotes", "secretGrounds");
 
@@ -210,8 +212,9 @@ class HistoryRedactor {
             if (sight != Sight.BODY) {
                 return false;
             }
-            return data.containsKey("round")
-                    ? closed.coverRound(String.valueOf(data.get("round")))
+            // In an entry about a milestone, the round is the number of its submission.
+            return data.get("round") instanceof String round
+                    ? closed.coverRound(round)
                     : Ids.find(String.valueOf(data.get("item")))
                             .filter(recusedFrom)
                             .isPresent();
@@ -233,9 +236,17 @@ class HistoryRedactor {
                         entry.event().startsWith("task.") ? ANSWERS : allBut(STAGE_AND_TOTALS, data),
                         Map.of());
             }
+            if (isRecall(entry) && isRecused(data)) {
+                return without(entry, data, GROUNDS);
+            }
             boolean draft = sight == Sight.BODY
                     && (entry.seq() > submitted || closed.cover(entry.at()) || isUnsubmittedFile(entry, data));
             return draft ? without(entry, data, drafted(entry.event())) : entry;
+        }
+
+        /** Why a submission was taken back says something about its content. */
+        private static boolean isRecall(HistoryEntry entry) {
+            return entry.event().endsWith("-recalled") || entry.event().equals("council.question-taken-back");
         }
 
         /** The name of a file often says who paid, or who was paid. */

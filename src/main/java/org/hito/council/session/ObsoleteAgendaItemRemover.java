@@ -3,7 +3,9 @@ package org.hito.council.session;
 import java.util.List;
 import java.util.UUID;
 import org.hito.initiative.InitiativeAnnulled;
+import org.springframework.context.MessageSource;
 import org.springframework.context.event.EventListener;
+import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -15,13 +17,19 @@ class ObsoleteAgendaItemRemover {
     private final SessionTable sessions;
     private final LeaveOutPoint leaveOut;
     private final AgendaProposals agendaProposals;
+    private final MessageSource messages;
 
     ObsoleteAgendaItemRemover(
-            JdbcClient jdbc, SessionTable sessions, LeaveOutPoint leaveOut, AgendaProposals agendaProposals) {
+            JdbcClient jdbc,
+            SessionTable sessions,
+            LeaveOutPoint leaveOut,
+            AgendaProposals agendaProposals,
+            MessageSource messages) {
         this.jdbc = jdbc;
         this.sessions = sessions;
         this.leaveOut = leaveOut;
         this.agendaProposals = agendaProposals;
+        this.messages = messages;
     }
 
     /** Locks the sessions on whose agenda the item waits. Sessions are locked before rounds. */
@@ -36,7 +44,12 @@ class ObsoleteAgendaItemRemover {
                 .toList();
     }
 
-    void remove(UUID item, String grounds) {
+    /** The reasons for a withdrawal stay out of the session's record, which members with a conflict of interest read too. */
+    void removeWithdrawn(UUID item) {
+        remove(item, messages.getMessage("council.session.point-withdrawn", null, LocaleContextHolder.getLocale()));
+    }
+
+    private void remove(UUID item, String grounds) {
         for (Session session : lock(item)) {
             session.waiting().stream()
                     .filter(point -> point.item().equals(item))

@@ -101,7 +101,7 @@ public class RecallSubmission
         Round round = submission.round();
         Item item = round.item();
         rounds.recall(round, kind(item).orElseThrow(), grounds);
-        points.remove(item.id(), grounds);
+        points.removeWithdrawn(item.id());
         inAppNotifications.put(
                 Stream.of("chair", "member", "substitute")
                         .map(role -> InAppNotifications.key(role, item.body()))

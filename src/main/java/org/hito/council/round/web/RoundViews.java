@@ -24,6 +24,7 @@ import org.hito.council.round.Round;
 import org.hito.council.round.RoundContext;
 import org.hito.council.round.RoundContextLoader;
 import org.hito.council.round.RoundPermissions;
+import org.hito.council.round.RoundStatus;
 import org.hito.council.round.RuleOnRecusal;
 import org.hito.council.round.SessionLookup;
 import org.hito.council.round.web.RoundView.SecretVoteView;
@@ -164,7 +165,7 @@ public class RoundViews implements ApiView<Round, RoundView> {
                 end.at() == null ? null : calendar.at(end.at()),
                 end.by(),
                 end.outcome(),
-                end.grounds(),
+                documentsRestricted && end.status() == RoundStatus.WITHDRAWN ? null : end.grounds(),
                 end.until(),
                 round.conditions(),
                 ChoiceViews.of(round, documentsRestricted, sealed),
