@@ -9,6 +9,7 @@ import java.util.Map;
 import org.hito.initiative.InitiativeClosed;
 import org.hito.initiative.InitiativeHeld;
 import org.hito.initiative.InitiativeResumed;
+import org.hito.initiative.Team;
 import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.engine.Models;
 import org.hito.workflow.engine.Processes;
@@ -37,6 +38,7 @@ class RequestLifecycle {
     private final DeployedForms forms;
     private final InAppNotifications inAppNotifications;
     private final Clock clock;
+    private final Team team;
 
     RequestLifecycle(
             RequestTable table,
@@ -46,7 +48,8 @@ class RequestLifecycle {
             FormEntries entries,
             DeployedForms forms,
             InAppNotifications inAppNotifications,
-            Clock clock) {
+            Clock clock,
+            Team team) {
         this.table = table;
         this.votes = votes;
         this.processes = processes;
@@ -55,6 +58,7 @@ class RequestLifecycle {
         this.forms = forms;
         this.inAppNotifications = inAppNotifications;
         this.clock = clock;
+        this.team = team;
     }
 
     /** False if it was cancelled already. The row changes first, so that the end of the process is no outcome. */
@@ -73,7 +77,9 @@ class RequestLifecycle {
                 // Another branch may have ended the process while the council was still voting.
                 votes.withdraw(request, outcome);
                 inAppNotifications.put(
-                        List.of(InAppNotifications.key("person", request.requester())),
+                        team.has(request.initiative(), request.requester())
+                                ? List.of(InAppNotifications.key("person", request.requester()))
+                                : List.of(),
                         "request.ended",
                         Map.of(
                                 "reference",

@@ -19,6 +19,7 @@ import org.hito.council.round.Round;
 import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.testing.Answer;
+import org.hito.testing.Api;
 import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
 import org.hito.testing.ReleaseTestBase;
@@ -404,6 +405,26 @@ class RequestsTest extends ReleaseTestBase {
                         .query(String.class)
                         .single())
                 .isEqualTo("500000");
+    }
+
+    @Test
+    void aRequesterWhoHasLeftTheTeamNoLongerCorrectsTheRequest() {
+        String path =
+                "/api/requests/" + start(201, professional, SMALL).path("id").asString();
+        review(stage.director(), "BACK");
+        String correction = "/api/tasks/" + taskId(professional, "ask-trip");
+        Api api = new Api(mvc, as);
+
+        api.call(
+                204,
+                stage.director(),
+                "DELETE /api/initiatives/" + stage.initiative() + "/team/"
+                        + api.get(professional, "/api/me").path("username").asString(),
+                null);
+
+        api.call(404, professional, "GET " + path, null);
+        api.call(404, professional, "POST " + correction + "/complete", Map.of("data", Map.of()));
+        assertThat(task(stage.director(), "ask-trip")).isPresent();
     }
 
     private static Map<String, String> trip() {

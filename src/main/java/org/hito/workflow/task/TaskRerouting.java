@@ -3,6 +3,7 @@ package org.hito.workflow.task;
 import java.util.function.Predicate;
 import org.hito.identity.PeopleRegister;
 import org.hito.identity.PersonAdded;
+import org.hito.initiative.DirectorChanged;
 import org.hito.initiative.TeamChanged;
 import org.hito.platform.scheduling.OnTheHour;
 import org.hito.workflow.assignment.TaskGroups;
@@ -39,6 +40,11 @@ class TaskRerouting {
 
     @EventListener
     void on(TeamChanged change) {
+        refresh(task -> change.initiative().equals(task.initiative()));
+    }
+
+    @EventListener
+    void on(DirectorChanged change) {
         refresh(task -> change.initiative().equals(task.initiative()));
     }
 

@@ -15,6 +15,7 @@ import org.camunda.bpm.engine.impl.persistence.entity.ExecutionEntity;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.initiative.Initiatives;
+import org.hito.initiative.Team;
 import org.hito.initiative.TeamRole;
 import org.hito.workflow.assignment.Assignees;
 import org.hito.workflow.region.RequestModel;
@@ -43,19 +44,22 @@ class TaskRouter {
     private final AudienceMembers members;
     private final Initiatives initiatives;
     private final People people;
+    private final Team team;
 
     TaskRouter(
             List<TaskScopes> scopes,
             Assignees assignees,
             AudienceMembers members,
             Initiatives initiatives,
-            People people) {
+            People people,
+            Team team) {
         scopes.forEach(it -> it.processes().forEach(process -> modules.put(process, it)));
         this.ownProcesses = new CustomProcessTaskScopes(scopes);
         this.assignees = assignees;
         this.members = members;
         this.initiatives = initiatives;
         this.people = people;
+        this.team = team;
     }
 
     TaskScopes module(String process) {
@@ -165,7 +169,12 @@ class TaskRouter {
     private Stream<String> keys(String name, TaskScope scope) {
         if (name.equals(RequestModel.REQUESTER)) {
             // Outside requests, the name can still be the key of a group that an earlier version allowed.
-            return named(scope.requester() == null ? assignees.members(name).stream() : Stream.of(scope.requester()));
+            UUID requester = scope.requester();
+            return named(
+                    requester == null
+                            ? assignees.members(name).stream()
+                            : Stream.of(requester)
+                                    .filter(it -> team.has(Objects.requireNonNull(scope.initiative()), it)));
         }
         if (!TaskAssignment.ROLES.contains(name)) {
             return named(assignees.members(name).stream());
