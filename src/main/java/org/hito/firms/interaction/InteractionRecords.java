@@ -24,7 +24,7 @@ import org.springframework.stereotype.Component;
 @Component
 class InteractionRecords implements RecordDeclaration {
 
-    private static final String RECORDED = "business.interaction-recorded";
+    static final String RECORDED = "business.interaction-recorded";
 
     static final RecordType<Interaction> TYPE = RecordType.simple(
                     "interaction", "business_interaction", Interaction::initiative)
@@ -50,7 +50,7 @@ class InteractionRecords implements RecordDeclaration {
     /** {@link RecordInteraction} adds the records. */
     @Bean
     static Register<Interaction> interactionRegister(
-            Registers registers, TeamAccess team, ParticipantRegister participants) {
+            Registers registers, TeamAccess team, ParticipantRegister participants, FollowUps followUps) {
         return registers
                 .of(TYPE, Interaction.class)
                 .selecting("(SELECT name FROM organisation_view WHERE id = it.organisation) AS firm")
@@ -59,6 +59,7 @@ class InteractionRecords implements RecordDeclaration {
                 .form("record-interaction", RECORDED, "firm=organisation")
                 .prefilledBy(row -> options(participants.of(row.initiative())))
                 .checkedBy((row, answers) -> checkFollowUp(answers))
+                .with(hooks -> hooks.announcedBy((row, columns, grounds) -> followUps.moveWith(row, columns)))
                 .listedOn("/actors/{it.organisation}")
                 .pages("interaction")
                 .column("firm", it -> it.link(Interaction::firmPage))

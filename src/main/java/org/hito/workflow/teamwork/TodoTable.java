@@ -102,6 +102,10 @@ class TodoTable {
                 id);
     }
 
+    Todo moveTo(UUID id, UUID organisation) {
+        return change("UPDATE inbox_todo SET organisation = ? WHERE id = ?", organisation, id);
+    }
+
     /** Gives the open to-dos of everybody but the remaining members to one person. */
     List<Todo> reassign(UUID initiative, Set<UUID> remaining, UUID assignee) {
         return jdbc.sql(

@@ -1,10 +1,13 @@
 package org.hito.workflow.teamwork;
 
 import java.time.LocalDate;
+import java.util.Map;
 import java.util.UUID;
 import org.hito.audit.AuditLog;
+import org.hito.audit.HistoryEntry;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentUser;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /** Stores and logs new to-dos. The caller checks the permission. */
@@ -27,6 +30,16 @@ public class TodoWriter {
     public void addFollowUp(UUID initiative, UUID organisation, String title, LocalDate due) {
         UUID me = currentUser.person();
         add(new NewTodo(initiative, title, "", me, new Recurrence.Occurrence(due, null), null, organisation, me));
+    }
+
+    /** If this audit entry added a follow-up that still exists, moves it to another organisation. */
+    public void moveFollowUp(HistoryEntry entry, UUID organisation) {
+        Map<String, @Nullable Object> data = entry.data();
+        if (entry.event().equals(TeamworkRecords.ADDED) && data != null && data.get("organisation") != null) {
+            table.find(UUID.fromString(String.valueOf(data.get("todo"))))
+                    .map(it -> table.moveTo(it.id(), organisation))
+                    .ifPresent(it -> auditLog.record(TeamworkRecords.TODOS.entry(TeamworkRecords.EDITED, it)));
+        }
     }
 
     /** Adds the next occurrence of a to-do, if it repeats. */

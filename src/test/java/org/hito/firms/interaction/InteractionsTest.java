@@ -1,6 +1,7 @@
 package org.hito.firms.interaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import java.time.Duration;
 import java.time.LocalDate;
@@ -140,6 +141,23 @@ class InteractionsTest {
         scene.post(200, "/api/actors/" + survivor + "/merge", Map.of("other", firm, "grounds", "Son la misma."));
 
         assertThat(scene.page("/actors/" + survivor)).contains("Cierre de planta", "Buscar comprador");
+        assertThat(scene.bean(RecordCheck.class)
+                        .in(Set.of(AuditStream.initiative(scene.stage.initiative())), Set.of("interaction", "todo")))
+                .isEmpty();
+    }
+
+    @Test
+    void aFollowUpMovesWhenTheFirmOfItsVisitIsCorrected() {
+        String visit = visit(201, "Planta", scene.today, Map.of("followUp", "Enviar tasas"));
+        visit(201, "Bodega", scene.today, Map.of("followUp", "Buscar comprador"));
+        String right = scene.firm("Hilos");
+
+        scene.correct(200, "interaction", visit, "firm", right);
+
+        assertThat(scene.get(scene.path() + "/todos").path("items"))
+                .extracting(it -> it.path("title").asString(), it -> it.path("organisation")
+                        .asString())
+                .containsExactlyInAnyOrder(tuple("Enviar tasas", right), tuple("Buscar comprador", firm));
         assertThat(scene.bean(RecordCheck.class)
                         .in(Set.of(AuditStream.initiative(scene.stage.initiative())), Set.of("interaction", "todo")))
                 .isEmpty();
