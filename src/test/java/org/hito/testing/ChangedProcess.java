@@ -54,6 +54,30 @@ public final class ChangedProcess {
                         .formatted(id, attributes, flow.group(2), after, flow.group(1)));
     }
 
+    /** Adds an embedded subprocess on the first flow that leaves an element, with one {@link #step} for each id. */
+    public ChangedProcess subprocess(String after, String... ids) {
+        step(after, "inner", "");
+        files.remove("forms/" + folder + "/inner.form");
+        files.put(
+                file,
+                files.get(file)
+                        .replaceFirst(
+                                "(?s)<bpmn:userTask id=\"Task_inner\".*?(<bpmn:incoming>.*?)</bpmn:userTask>",
+                                """
+<bpmn:subProcess id="Task_inner" name="Consulta">$1
+  <bpmn:startEvent id="InnerStart" name="Inicio"><bpmn:outgoing>InnerFlow</bpmn:outgoing></bpmn:startEvent>
+  <bpmn:endEvent id="InnerEnd" name="Fin"><bpmn:incoming>InnerFlow</bpmn:incoming></bpmn:endEvent>
+  <bpmn:sequenceFlow id="InnerFlow" sourceRef="InnerStart" targetRef="InnerEnd"/>
+</bpmn:subProcess>
+"""));
+        String last = "InnerStart";
+        for (String id : ids) {
+            step(last, id, "camunda:candidateGroups=\"director\"");
+            last = "Task_" + id;
+        }
+        return this;
+    }
+
     /** Attaches the non-interrupting event {@code Timer} to a task. It leads to the service task {@code Remind}. */
     public ChangedProcess reminder(String task, String when, String delegate, String recipients) {
         String start = "<bpmn:userTask id=\"" + task + "\"";

@@ -14,6 +14,7 @@ import org.camunda.bpm.model.bpmn.instance.EndEvent;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.InclusiveGateway;
 import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
+import org.camunda.bpm.model.bpmn.instance.SubProcess;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Rows;
@@ -157,7 +158,11 @@ class CatchUpTasks {
         busy.remove(task);
         CatchUpPlan plan = new CatchUpPlan(graph, state.facts(instance, definition), pending(instance, graph));
         currentUser.asProcess(() -> {
-            List<FlowNode> next = plan.after(graph.find(element).orElseThrow(), graph.nodes(busy));
+            // A subprocess is active only through the steps inside it.
+            List<FlowNode> steps = graph.nodes(busy).stream()
+                    .filter(it -> !(it instanceof SubProcess))
+                    .toList();
+            List<FlowNode> next = plan.after(graph.find(element).orElseThrow(), steps);
             open(instance, plan, next, elements(instance).size() > 1);
             return true;
         });

@@ -21,8 +21,10 @@ class MigrationPlugin extends AbstractProcessEnginePlugin {
 
     static {
         // The engine migrates only activities whose behaviour has exactly one of these classes.
-        SupportedActivityValidator.SUPPORTED_ACTIVITY_BEHAVIORS.addAll(
-                List.of(CatchUpBehavior.OfTask.class, CatchUpBehavior.OfBoundaryEvent.class));
+        SupportedActivityValidator.SUPPORTED_ACTIVITY_BEHAVIORS.addAll(List.of(
+                CatchUpBehavior.OfTask.class,
+                CatchUpBehavior.OfBoundaryEvent.class,
+                CatchUpBehavior.OfSubProcess.class));
     }
 
     private final CatchUpBehavior catchUp;
@@ -39,6 +41,13 @@ class MigrationPlugin extends AbstractProcessEnginePlugin {
             public void parseUserTask(Element element, ScopeImpl scope, ActivityImpl activity) {
                 if (activity.getActivityBehavior() instanceof UserTaskActivityBehavior standard) {
                     activity.setActivityBehavior(catchUp.new OfTask(standard));
+                }
+            }
+
+            @Override
+            public void parseSubProcess(Element element, ScopeImpl scope, ActivityImpl activity) {
+                if (!activity.isTriggeredByEvent()) {
+                    activity.setActivityBehavior(catchUp.new OfSubProcess());
                 }
             }
 

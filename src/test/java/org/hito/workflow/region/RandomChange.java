@@ -21,7 +21,7 @@ import org.camunda.bpm.model.bpmn.instance.UserTask;
  * Applies one random change, sensible or not, to one of Hito's standard BPMN models. It also records which tasks the
  * changed model must then open for which answers.
  */
-final class RandomChange {
+public final class RandomChange {
 
     /** The answers that a user enters in the form of an added step. */
     record Answer(boolean ticked, int amount, String risk) {}
@@ -40,7 +40,8 @@ final class RandomChange {
         PARALLELISE,
         REDIRECT,
         RENAME,
-        ESCALATE
+        ESCALATE,
+        SUBPROCESS
     }
 
     private static final List<Condition> CONDITIONS = List.of(
@@ -62,16 +63,31 @@ final class RandomChange {
 
     /** @param release a number that the added forms and elements carry, so that each release has its own */
     RandomChange(String path, int release, Random random) {
+        this(path, release, random, List.of(Kind.values()));
+    }
+
+    private RandomChange(String path, int release, Random random, List<Kind> kinds) {
         this.random = random;
         this.model = new Redrawing(path, 100 * release);
         this.question = "own" + release + model.process().getId().replace("-", "");
-        Kind kind = pick(List.of(Kind.values()));
+        Kind kind = pick(kinds);
         SequenceFlow flow = any(SequenceFlow.class);
         Activity step = pick(model.process().getChildElementsByType(Activity.class).stream()
                 .filter(it -> !it.getOutgoing().isEmpty())
                 .toList());
         this.description = path + " " + kind + " " + flow.getId() + " " + step.getId();
         apply(kind, flow, step);
+    }
+
+    /**
+     * The files of one change that adds steps, as most changes by chambers do.  The check may reject it.
+     *
+     * @param path such as {@code creation/phase-strategy}
+     */
+    public static Map<String, byte[]> addedSteps(String path, int release, Random random) {
+        List<Kind> kinds = List.of(
+                Kind.STEP, Kind.BRANCH, Kind.LOOP, Kind.PARALLELISE, Kind.ESCALATE, Kind.SUBPROCESS, Kind.SUBPROCESS);
+        return new RandomChange(path, release, random, kinds).model.files();
     }
 
     /** The forms that must follow the question, each once for every answer that meets its condition. */
@@ -101,6 +117,11 @@ final class RandomChange {
             case REDIRECT -> model.redirect(flow, step);
             case RENAME -> step.setId("Activity_" + question);
             case ESCALATE -> escalate(flow);
+            case SUBPROCESS ->
+                model.insert(
+                        flow,
+                        model.subprocess(
+                                random.nextBoolean() ? List.of(question) : List.of(question, question + "next")));
         }
     }
 

@@ -3,6 +3,7 @@ package org.hito.workflow.region;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayInputStream;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -17,6 +18,7 @@ import org.camunda.bpm.model.bpmn.instance.CallActivity;
 import org.camunda.bpm.model.bpmn.instance.CatchEvent;
 import org.camunda.bpm.model.bpmn.instance.ConditionExpression;
 import org.camunda.bpm.model.bpmn.instance.Documentation;
+import org.camunda.bpm.model.bpmn.instance.EndEvent;
 import org.camunda.bpm.model.bpmn.instance.ExclusiveGateway;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.Gateway;
@@ -27,6 +29,8 @@ import org.camunda.bpm.model.bpmn.instance.MultiInstanceLoopCharacteristics;
 import org.camunda.bpm.model.bpmn.instance.Process;
 import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
 import org.camunda.bpm.model.bpmn.instance.ServiceTask;
+import org.camunda.bpm.model.bpmn.instance.StartEvent;
+import org.camunda.bpm.model.bpmn.instance.SubProcess;
 import org.camunda.bpm.model.bpmn.instance.TimeDuration;
 import org.camunda.bpm.model.bpmn.instance.TimerEventDefinition;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
@@ -114,6 +118,26 @@ final class Redrawing {
         return task;
     }
 
+    /** An embedded subprocess with one step for each form, in a row. */
+    SubProcess subprocess(List<String> forms) {
+        SubProcess scope = add(SubProcess.class);
+        FlowNode last = moveInto(scope, add(StartEvent.class));
+        List<FlowNode> following =
+                new ArrayList<>(forms.stream().map(this::step).toList());
+        following.add(add(EndEvent.class));
+        for (FlowNode next : following) {
+            connect(last, moveInto(scope, next));
+            last = next;
+        }
+        return scope;
+    }
+
+    private FlowNode moveInto(SubProcess scope, FlowNode node) {
+        process.removeChildElement(node);
+        scope.addChildElement(node);
+        return node;
+    }
+
     CallActivity call(String called) {
         CallActivity call = add(CallActivity.class);
         call.setCalledElement(called);
@@ -196,7 +220,7 @@ final class Redrawing {
 
     SequenceFlow connect(FlowNode source, FlowNode target) {
         SequenceFlow flow = model.newInstance(SequenceFlow.class, "Flow_Own" + ++ids);
-        process.addChildElement(flow);
+        source.getParentElement().addChildElement(flow);
         flow.setSource(source);
         flow.setTarget(target);
         source.getOutgoing().add(flow);

@@ -1,0 +1,105 @@
+package org.hito.modelling.migration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import org.camunda.bpm.engine.RuntimeService;
+import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
+import org.hito.workflow.migration.DuplicateSteps;
+import org.hito.workflow.task.MyTasks;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import tools.jackson.databind.JsonNode;
+
+/** Tests catching up on the steps of an embedded subprocess, and removing a step that is open twice. */
+@AtDepth(Depth.CI)
+class SubprocessMigrationIT extends MigrationTestBase {
+
+    @Autowired
+    RuntimeService runtime;
+
+    @Autowired
+    DuplicateSteps duplicates;
+
+    @Test
+    void theStepsOfANewSubprocessAreCaughtUpInTurnAndOpenNothingTwice() {
+        Stage stage = at("identify-actors");
+        activate(phase().subprocess(FIRST, "one", "two").files());
+
+        migrate(stage, "CATCH_UP");
+
+        assertThat(forms(stage)).containsExactlyInAnyOrder("identify-actors", "one");
+        complete(stage, "one");
+        assertThat(forms(stage)).containsExactlyInAnyOrder("identify-actors", "two");
+        complete(stage, "two");
+        assertThat(forms(stage)).containsExactly("identify-actors");
+        duplicates.report();
+        assertThat(incidents(stage)).isEmpty();
+        creation.workUntilNothingWaits(stage);
+        assertThat(creation.openRound(stage).item().submission()).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anAdministratorRemovesADuplicate(boolean otherPathHasEnded) {
+        activate(phase().subprocess(FIRST, "one").files());
+        Stage stage = at("identify-actors");
+        runtime.createProcessInstanceModification(runtime.createProcessInstanceQuery()
+                        .processDefinitionKey("phase-mobilisation")
+                        .processInstanceBusinessKey(stage.initiative().toString())
+                        .singleResult()
+                        .getId())
+                .startBeforeActivity(SECOND)
+                .execute();
+        while (otherPathHasEnded && forms(stage).size() > 1) {
+            complete(
+                    stage,
+                    forms(stage).stream()
+                            .filter(it -> !it.equals("assess-environment"))
+                            .findFirst()
+                            .orElseThrow());
+        }
+        duplicates.report();
+        List<JsonNode> found = incidents(stage);
+        assertThat(found).extracting(it -> it.path("step").asString()).containsExactly("Valorar el entorno");
+
+        call(
+                as.view("admin").id(),
+                204,
+                "/incidents/" + found.get(0).path("id").asString() + "/remove",
+                Map.of("grounds", GROUNDS));
+
+        assertThat(forms(stage)).isEqualTo(otherPathHasEnded ? List.of() : List.of("identify-actors"));
+        creation.workUntilNothingWaits(stage);
+        assertThat(read(creation.chair(stage), "/api/tasks"))
+                .contains(stage.initiative().toString());
+    }
+
+    private List<String> forms(Stage stage) {
+        return creation.open(stage).stream().map(MyTasks.TaskView::form).toList();
+    }
+
+    private void complete(Stage stage, String form) {
+        creation.work(
+                stage,
+                creation.open(stage).stream()
+                        .filter(it -> it.form().equals(form))
+                        .findFirst()
+                        .orElseThrow(),
+                data -> {});
+    }
+
+    private List<JsonNode> incidents(Stage stage) {
+        return JSON.readTree(read(as.view("admin").id(), "/api/incidents"))
+                .valueStream()
+                .filter(it -> it.path("initiative")
+                        .asString("")
+                        .equals(stage.initiative().toString()))
+                .toList();
+    }
+}
