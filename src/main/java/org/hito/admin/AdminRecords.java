@@ -22,6 +22,7 @@ class AdminRecords implements RecordDeclaration {
                         "upkeep.alarms-put-away",
                         IncidentRepairs.RETRIED,
                         IncidentRepairs.REASSIGNED,
-                        IncidentRepairs.SKIPPED));
+                        IncidentRepairs.SKIPPED,
+                        IncidentRepairs.DUPLICATE_REMOVED));
     }
 }

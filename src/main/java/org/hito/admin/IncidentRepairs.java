@@ -23,6 +23,7 @@ class IncidentRepairs {
     static final String RETRIED = "upkeep.retried";
     static final String REASSIGNED = "upkeep.step-reassigned";
     static final String SKIPPED = "upkeep.step-skipped";
+    static final String DUPLICATE_REMOVED = "upkeep.duplicate-step-removed";
 
     private final BlockedSteps steps;
     private final StuckJobs jobs;
@@ -57,6 +58,12 @@ class IncidentRepairs {
         BlockedStep step = step(id);
         auditLog.record(entry(SKIPPED, step, grounds));
         steps.skip(step, grounds);
+    }
+
+    void removeDuplicate(String id, String grounds) {
+        BlockedStep step = step(id);
+        auditLog.record(entry(DUPLICATE_REMOVED, step, grounds));
+        steps.removeDuplicate(step);
     }
 
     private BlockedStep step(String id) {

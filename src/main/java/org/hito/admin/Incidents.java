@@ -58,7 +58,8 @@ public class Incidents {
      * @param reason the translated cause
      * @param retryable false if the model must be fixed, after which the user repeats the step
      * @param initiative the initiative that a faulty model or an external task blocks
-     * @param may what the user may do: {@code retry}, {@code reassign} and {@code skip}
+     * @param may what the user may do: {@code retry}, {@code reassign}, {@code skip} and {@code remove}
+     * @param modelError whether the chamber's model is at fault, and not Hito or another system
      */
     public record Incident(
             String id,
@@ -69,7 +70,8 @@ public class Incidents {
             boolean retryable,
             @Nullable UUID initiative,
             @Nullable String initiativeName,
-            List<String> may) {}
+            List<String> may,
+            boolean modelError) {}
 
     public List<Incident> all(Locale language) {
         people.oversight().require();
@@ -84,7 +86,8 @@ public class Incidents {
                         true,
                         null,
                         null,
-                        may(repairs, Optional.empty())));
+                        may(repairs, Optional.empty()),
+                        false));
         Stream<Incident> external = externalTasks.stuck(language).stream()
                 .map(it -> new Incident(
                         it.id(),
@@ -95,7 +98,8 @@ public class Incidents {
                         true,
                         it.initiative(),
                         it.initiativeName(),
-                        may(repairs, steps.of(it))));
+                        may(repairs, steps.of(it)),
+                        false));
         return Stream.of(stuck, external, modelIncidents.open().stream().map(it -> describe(it, repairs, language)))
                 .flatMap(it -> it)
                 .toList();
@@ -114,13 +118,17 @@ public class Incidents {
                 false,
                 incident.initiative(),
                 incident.initiativeName(),
-                may(repairs, Optional.of(steps.of(incident))));
+                may(repairs, Optional.of(steps.of(incident))),
+                !incident.cause().isOwnError());
     }
 
     /** @param step empty for an automatic step */
     private List<String> may(boolean administrator, Optional<BlockedStep> step) {
         if (!administrator) {
             return List.of();
+        }
+        if (step.filter(BlockedStep.Duplicate.class::isInstance).isPresent()) {
+            return List.of("remove");
         }
         List<String> may = new ArrayList<>(List.of("retry"));
         step.filter(it -> rules.reassign(it).isGranted()).ifPresent(it -> may.add("reassign"));

@@ -24,6 +24,7 @@
             "organisation :: enrolment",
             "platform",
             "workflow :: engine",
+            "workflow :: external",
             "workflow :: task",
             "workflow :: teamwork"
         })

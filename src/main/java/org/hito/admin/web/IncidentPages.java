@@ -34,7 +34,7 @@ class IncidentPages {
     String show(Locale language, Model model) {
         List<Incidents.Incident> all = incidents.all(language);
         model.addAttribute("incidents", all);
-        model.addAttribute("modelFailed", all.stream().anyMatch(it -> !it.retryable()));
+        model.addAttribute("modelFailed", all.stream().anyMatch(Incidents.Incident::modelError));
         model.addAttribute("externalTasks", externalTasks.waiting(language));
         model.addAttribute("room", room);
         model.addAttribute("mayRetry", all.stream().anyMatch(it -> !it.may().isEmpty()));

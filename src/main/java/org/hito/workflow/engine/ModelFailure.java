@@ -8,14 +8,16 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.camunda.bpm.engine.OptimisticLockingException;
+import org.camunda.bpm.engine.ProcessEngineException;
 import org.camunda.bpm.engine.SuspendedEntityInteractionException;
 import org.hito.platform.ProblemException;
 import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.util.StringUtils;
 
-/** Thrown when a process cannot continue because of an error in its BPMN model. The user's action is rolled back. */
+/** Thrown when a process cannot continue because of an error in its BPMN model, or in Hito's own code. The user's action is rolled back. */
 public final class ModelFailure extends StateConflict {
 
     private static final int MAX_DETAIL = 300;
@@ -38,12 +40,29 @@ public final class ModelFailure extends StateConflict {
         /** The task's release lacks its form. */
         MISSING_FORM(null),
         /** Hito failed to prepare the task's form or its description. */
-        NOT_SHOWN(null);
+        NOT_SHOWN(null),
+        /** Hito's own code failed in an automatic step. The detail names the exception and its place. */
+        OWN_CODE(null),
+        /** The task is open on a path where its process is already at the same step, or further ahead. */
+        DUPLICATE_STEP(null);
 
         private final @Nullable String pattern;
 
         Cause(@Nullable String pattern) {
             this.pattern = pattern;
+        }
+
+        /** Whether a change of the model cannot help. */
+        public boolean isOwnError() {
+            return this == NOT_SHOWN || this == OWN_CODE || this == DUPLICATE_STEP;
+        }
+    }
+
+    /** Thrown by Hito's code when a model calls it at a point that the method does not allow. */
+    public static final class WrongOrder extends IllegalStateException {
+
+        public WrongOrder(String message) {
+            super(message);
         }
     }
 
@@ -51,7 +70,10 @@ public final class ModelFailure extends StateConflict {
     private final String modelPart;
 
     private ModelFailure(Cause kind, String modelPart) {
-        super(kind.pattern == null ? "problem.task-unavailable" : "problem.model-failed");
+        super(
+                kind == Cause.OWN_CODE
+                        ? "problem.step-failed"
+                        : kind.pattern == null ? "problem.task-unavailable" : "problem.model-failed");
         this.kind = kind;
         this.modelPart = StringUtils.truncate(modelPart, MAX_DETAIL);
     }
@@ -64,12 +86,20 @@ public final class ModelFailure extends StateConflict {
         return new ModelFailure(Cause.NOT_SHOWN, form);
     }
 
+    public static ModelFailure duplicateStep() {
+        return new ModelFailure(Cause.DUPLICATE_STEP, "");
+    }
+
     /** Empty for a business rule's rejection, a concurrent change, or a failure of the database or the disk. */
     static Optional<ModelFailure> of(RuntimeException failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (isOtherProblem(cause)) {
                 return Optional.empty();
             }
+        }
+        Optional<String> ownError = ownError(NestedExceptionUtils.getMostSpecificCause(failure));
+        if (ownError.isPresent()) {
+            return Optional.of(new ModelFailure(Cause.OWN_CODE, ownError.get()));
         }
         String message =
                 Objects.toString(failure.getMessage(), failure.getClass().getSimpleName());
@@ -80,6 +110,19 @@ public final class ModelFailure extends StateConflict {
                         .results()
                         .map(it -> new ModelFailure(kind, it.group(1))))
                 .findFirst();
+    }
+
+    /** Describes an exception that Hito's code has thrown, itself or through the JDK. Its message may quote an answer, and is left out. */
+    private static Optional<String> ownError(Throwable cause) {
+        if (cause instanceof WrongOrder || cause instanceof ProcessEngineException) {
+            return Optional.empty();
+        }
+        return Stream.of(cause.getStackTrace())
+                .filter(it -> !it.getClassName().startsWith("java.")
+                        && !it.getClassName().startsWith("jdk."))
+                .findFirst()
+                .filter(it -> it.getClassName().startsWith("org.hito."))
+                .map(it -> cause.getClass().getSimpleName() + ", " + it.getFileName() + ":" + it.getLineNumber());
     }
 
     /** A deployed model with candidate users violates one of the engine's foreign keys. */
@@ -99,7 +142,7 @@ public final class ModelFailure extends StateConflict {
 
     @Override
     public String type() {
-        return "model-failed";
+        return kind == Cause.OWN_CODE ? "step-failed" : "model-failed";
     }
 
     /** The incident is logged instead, without the user: a failed ballot must not reveal who cast the deciding vote. */

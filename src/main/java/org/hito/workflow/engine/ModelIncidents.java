@@ -15,12 +15,13 @@ import org.hito.platform.AfterRequest;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Rows;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Records and lists the steps that users could not complete because of an error in a BPMN model. An incident is open while
+ * Records and lists the steps that users could not complete because of an error in a BPMN model or in Hito. An incident is open while
  * its step still waits under the same model versions, so it clears by itself when the step is completed, cancelled or
  * migrated.
  */
@@ -99,19 +100,29 @@ public class ModelIncidents {
             Instant since,
             @Nullable String waitState) {}
 
+    /** Published in the transaction that stores a new incident. */
+    public record Opened() {}
+
     private final JdbcClient jdbc;
     private final AuditLog auditLog;
     private final TransactionTemplate transaction;
     private final CurrentUser currentUser;
     private final Clock clock;
+    private final ApplicationEventPublisher events;
 
     ModelIncidents(
-            JdbcClient jdbc, AuditLog auditLog, TransactionTemplate transaction, CurrentUser currentUser, Clock clock) {
+            JdbcClient jdbc,
+            AuditLog auditLog,
+            TransactionTemplate transaction,
+            CurrentUser currentUser,
+            Clock clock,
+            ApplicationEventPublisher events) {
         this.jdbc = jdbc;
         this.auditLog = auditLog;
         this.transaction = transaction;
         this.currentUser = currentUser;
         this.clock = clock;
+        this.events = events;
     }
 
     /** The oldest {@link #LIMIT} open incidents. */
@@ -166,7 +177,10 @@ public class ModelIncidents {
         jdbc.sql("DELETE FROM engine_incident i WHERE (%s) IS NOT TRUE".formatted(OPEN))
                 .update();
         Optional<AuditEntry> entry = insert(query, parameters, failure);
-        entry.ifPresent(auditLog::record);
+        entry.ifPresent(it -> {
+            auditLog.record(it);
+            events.publishEvent(new Opened());
+        });
         return entry.isPresent();
     }
 
@@ -183,7 +197,8 @@ public class ModelIncidents {
                 .param("cause", failure.kind().name())
                 .param("detail", failure.modelPart())
                 .param("since", Timestamp.from(clock.instant()))
-                .query((row, n) -> AuditEntry.of(AuditStream.SYSTEM, "model.failed")
+                .query((row, n) -> AuditEntry.of(
+                                AuditStream.SYSTEM, failure.kind().isOwnError() ? "upkeep.step-failed" : "model.failed")
                         .with("element", row.getString("element"))
                         .with("initiative", row.getString("initiative"))
                         .reference(row.getString("model")))

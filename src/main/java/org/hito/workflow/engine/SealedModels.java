@@ -83,7 +83,7 @@ class SealedModels implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.withoutTable("model")
-                .events("job.stuck", "model.deployed", "model.failed", "model.sealed")
+                .events("job.stuck", "model.deployed", "model.failed", "model.sealed", "upkeep.step-failed")
                 .checkedBy(this::others));
     }
 

@@ -36,6 +36,10 @@ public sealed interface BlockedStep {
         }
     }
 
+    /** A user task that is open twice. */
+    record Duplicate(String id, String definition, String element, @Nullable UUID initiative, TaskRow row)
+            implements BlockedStep {}
+
     /** An external task that has failed or timed out. */
     record External(String id, String definition, String element, @Nullable UUID initiative, String businessKey)
             implements BlockedStep {}

@@ -6,10 +6,12 @@ import java.util.Optional;
 import java.util.UUID;
 import org.camunda.bpm.engine.ExternalTaskService;
 import org.hito.platform.StateConflict;
+import org.hito.workflow.engine.ModelFailure;
 import org.hito.workflow.engine.ModelIncidents;
 import org.hito.workflow.engine.Models;
 import org.hito.workflow.engine.Processes;
 import org.hito.workflow.external.ExternalTasks;
+import org.hito.workflow.migration.DuplicateSteps;
 import org.hito.workflow.migration.StepWaivers;
 import org.hito.workflow.task.TaskNames;
 import org.hito.workflow.task.TaskRepairs;
@@ -35,6 +37,7 @@ public class BlockedSteps {
     private final RepairRules rules;
     private final StepWaivers waivers;
     private final Processes processes;
+    private final DuplicateSteps duplicates;
 
     BlockedSteps(
             ModelIncidents incidents,
@@ -45,7 +48,8 @@ public class BlockedSteps {
             Models models,
             RepairRules rules,
             StepWaivers waivers,
-            Processes processes) {
+            Processes processes,
+            DuplicateSteps duplicates) {
         this.incidents = incidents;
         this.externalTasks = externalTasks;
         this.engine = engine;
@@ -55,6 +59,7 @@ public class BlockedSteps {
         this.rules = rules;
         this.waivers = waivers;
         this.processes = processes;
+        this.duplicates = duplicates;
     }
 
     /** Empty for an automatic step of Hito, and for an incident that is over. */
@@ -73,7 +78,9 @@ public class BlockedSteps {
         String id = incident.id().toString();
         return Optional.ofNullable(incident.waitState())
                 .flatMap(tasks::findOpen)
-                .<BlockedStep>map(it -> new BlockedStep.Task(id, it))
+                .<BlockedStep>map(it -> incident.cause() == ModelFailure.Cause.DUPLICATE_STEP
+                        ? new BlockedStep.Duplicate(id, it.processDefinition(), it.element(), it.initiative(), it)
+                        : new BlockedStep.Task(id, it))
                 .orElseGet(() ->
                         new BlockedStep.Other(id, incident.definition(), incident.element(), incident.initiative()));
     }
@@ -137,5 +144,12 @@ public class BlockedSteps {
             engine.lock(step.id(), WORKER, LOCK_MILLIS);
             processes.finishExternalTask(step.id(), WORKER, null, Map.of());
         }
+    }
+
+    public void removeDuplicate(BlockedStep step) {
+        if (!(step instanceof BlockedStep.Duplicate duplicate)) {
+            throw new StateConflict("problem.incident.not-duplicate");
+        }
+        duplicates.remove(duplicate.row());
     }
 }

@@ -1,0 +1,44 @@
+package org.hito.notification;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.UUID;
+import org.hito.creation.phase.CreationScene;
+import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.workflow.engine.ModelFailure;
+import org.hito.workflow.engine.ModelIncidents;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+
+@MailTest
+class IncidentMailTest {
+
+    @Autowired
+    CreationScene scene;
+
+    @Autowired
+    ModelIncidents incidents;
+
+    @Autowired
+    IncidentNotification notification;
+
+    @Autowired
+    Mailbox mailbox;
+
+    @Test
+    void anAdministratorGetsOneMailForEachIncident() {
+        UUID administrator = scene.person("admin", "ADMINISTRATOR");
+        mailbox.create(administrator);
+        Stage stage = scene.registered();
+
+        incidents.reportTask(scene.open(stage).get(0).id(), ModelFailure.notShown("formulate-hypothesis"));
+
+        assertThat(mailbox.of(administrator)).hasSize(1);
+        scene.inTransaction(() -> {
+            notification.remind();
+            return true;
+        });
+        assertThat(mailbox.of(administrator)).singleElement().satisfies(it -> assertThat(it.plain())
+                .contains("Formular la hipótesis", scene.initiative(stage).name(), "/incidents"));
+    }
+}
