@@ -1,0 +1,159 @@
+package org.hito.workflow.task;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.hito.audit.AuditLog;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.None;
+import org.hito.command.ReasonRequest;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.Initiatives;
+import org.hito.initiative.TeamAccess;
+import org.hito.platform.CurrentUser;
+import org.hito.platform.NotAllowed;
+import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
+import org.hito.platform.StateConflict;
+import org.springframework.http.HttpStatus;
+
+/** Lets a director give a task that an absent colleague has claimed back to its other holders. */
+@CommandRoute(
+        name = "release-task",
+        summary = "Release a task that a colleague has claimed, with reasons; for the director",
+        page = "/claimed-tasks/{id}/release",
+        api = "POST /api/tasks/{id}/release",
+        status = HttpStatus.NO_CONTENT,
+        errors = CommandRoute.Errors.ALL,
+        notice = "task.release.done")
+public class ReleaseClaimedTask
+        implements InputCommand<ReleaseClaimedTask.Claim, ReasonRequest, None>,
+                SubjectLoader<ReleaseClaimedTask.Claim> {
+
+    static final String RELEASED = "task.released";
+
+    /** A task of an initiative, whoever holds it. */
+    public record Claim(TaskRow task, Initiative initiative) {}
+
+    private final TaskTable table;
+    private final TaskRouter router;
+    private final TaskProjection projection;
+    private final TaskNames names;
+    private final Initiatives initiatives;
+    private final TeamAccess team;
+    private final InAppNotifications inAppNotifications;
+    private final AuditLog auditLog;
+    private final CurrentUser currentUser;
+
+    ReleaseClaimedTask(
+            TaskTable table,
+            TaskRouter router,
+            TaskProjection projection,
+            TaskNames names,
+            Initiatives initiatives,
+            TeamAccess team,
+            InAppNotifications inAppNotifications,
+            AuditLog auditLog,
+            CurrentUser currentUser) {
+        this.table = table;
+        this.router = router;
+        this.projection = projection;
+        this.names = names;
+        this.initiatives = initiatives;
+        this.team = team;
+        this.inAppNotifications = inAppNotifications;
+        this.auditLog = auditLog;
+        this.currentUser = currentUser;
+    }
+
+    /** Whether a list of open steps shows the button. */
+    public boolean isOffered(TaskRow task) {
+        if (task.assignee() == null
+                || task.initiative() == null
+                || task.assignee().equals(currentUser.person())) {
+            return false;
+        }
+        Claim claim = new Claim(task, initiatives.get(task.initiative()));
+        return permission(claim).isGranted() && precondition(claim).isGranted();
+    }
+
+    @Override
+    public Claim find(Target target) {
+        return table.all(List.of(target.text("id"))).stream()
+                .flatMap(task -> Stream.ofNullable(task.initiative()).map(it -> new Claim(task, initiatives.get(it))))
+                .filter(it -> team.readsConfidential(it.initiative()))
+                .findFirst()
+                .orElseThrow(() -> new NotFound("problem.task-not-found"));
+    }
+
+    @Override
+    public Claim lock(Target target) {
+        table.lockOpen(find(target).task().id());
+        return find(target);
+    }
+
+    @Override
+    public String page(Claim claim) {
+        UUID project = claim.task().project();
+        return project == null ? "/initiatives/" + claim.initiative().id() : "/projects/" + project;
+    }
+
+    @Override
+    public Permission permission(Claim claim) {
+        return Permission.granted()
+                .unless(
+                        !claim.initiative().directing().equals(currentUser.person()),
+                        () -> new NotAllowed("problem.only-director-releases"));
+    }
+
+    @Override
+    public Permission precondition(Claim claim) {
+        TaskRow task = claim.task();
+        List<String> audience = audience(task);
+        return Permission.granted()
+                .unless(task.state() != TaskRow.State.OPEN, () -> StateConflict.harmless("problem.task-done"))
+                .unless(
+                        task.seat() != null || Audience.inPerson(audience),
+                        () -> new StateConflict("problem.task-personal"))
+                .unless(task.assignee() == null, () -> StateConflict.harmless("problem.task-not-claimed"))
+                .unless(
+                        otherHolders(task, audience).isEmpty(),
+                        () -> new StateConflict("problem.task-no-other-holder"));
+    }
+
+    @Override
+    public None execute(Claim claim, ReasonRequest input, InputCheck check) {
+        String grounds = check.grounds(input.grounds());
+        check.validate();
+        TaskRow task = claim.task();
+        UUID absent = Objects.requireNonNull(task.assignee());
+        table.release(task.id(), absent);
+        auditLog.record(TaskRecords.entry(task, RELEASED)
+                .with("person", absent.toString())
+                .with("grounds", grounds));
+        projection.announce(task, otherHolders(task, audience(task)));
+        inAppNotifications.put(
+                List.of(Audience.key(Audience.NAMED, absent)),
+                RELEASED,
+                Map.of("title", names.of(task), "path", "/tasks/" + task.id()),
+                task.initiative());
+        return None.NONE;
+    }
+
+    private List<String> audience(TaskRow task) {
+        return table.audiences(List.of(task.id())).getOrDefault(task.id(), List.of());
+    }
+
+    private List<String> otherHolders(TaskRow task, List<String> audience) {
+        return router.holders(audience).stream()
+                .filter(it -> !it.equals(task.assignee()))
+                .map(it -> Audience.key(Audience.NAMED, it))
+                .toList();
+    }
+}
