@@ -36,6 +36,7 @@ import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.TaskForms;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -59,6 +60,7 @@ class RowChanges {
     private final TaskForms forms;
     private final AuditLog auditLog;
     private final History history;
+    private final TransactionTemplate transaction;
 
     RowChanges(
             RowStore store,
@@ -71,7 +73,8 @@ class RowChanges {
             People people,
             TaskForms forms,
             AuditLog auditLog,
-            History history) {
+            History history,
+            TransactionTemplate transaction) {
         this.store = store;
         this.removal = removal;
         this.amendments = amendments;
@@ -83,6 +86,7 @@ class RowChanges {
         this.forms = forms;
         this.auditLog = auditLog;
         this.history = history;
+        this.transaction = transaction;
     }
 
     /**
@@ -154,6 +158,14 @@ class RowChanges {
 
     void requireUnused(String name, Set<String> parts, StoredRow row) {
         removal.requireUnused(amendments.get(name).records().table(), parts, row);
+    }
+
+    /** Runs the work and rolls it back. */
+    void rehearse(Runnable work) {
+        transaction.executeWithoutResult(status -> {
+            status.setRollbackOnly();
+            work.run();
+        });
     }
 
     boolean isUsed(String name, Set<String> parts, UUID id) {

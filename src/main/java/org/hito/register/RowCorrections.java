@@ -72,6 +72,7 @@ public final class RowCorrections implements Correctable<StoredRow> {
     private Consumer<StoredRow> lock = row -> {};
     private BiConsumer<StoredRow, ObjectNode> beforeSave = (row, columns) -> {};
     private Optional<Consumer<StoredRow>> beforeAnnul = Optional.empty();
+    private Consumer<StoredRow> keeper = row -> {};
     private Optional<CorrectionApproval> approval = Optional.empty();
     private Consumer<StoredRow> afterChange = row -> {};
     private Set<String> parts = Set.of();
@@ -200,6 +201,12 @@ public final class RowCorrections implements Correctable<StoredRow> {
     /** May throw, or end what runs for the record, such as a process. */
     public RowCorrections beforeAnnul(Consumer<StoredRow> hook) {
         beforeAnnul = Optional.of(hook);
+        return this;
+    }
+
+    /** Throws {@link DependentRecords} if the record's own state prevents its annulment. The annulment page says so beforehand. */
+    public RowCorrections keptBy(Consumer<StoredRow> check) {
+        keeper = check;
         return this;
     }
 
@@ -372,11 +379,17 @@ public final class RowCorrections implements Correctable<StoredRow> {
         return approvalToAnnul(row).map(it -> "annul.needs-council");
     }
 
-    /** A hook may remove what refers to the record, so with one the answer is known only after it has run. */
+    /** A hook may remove what refers to the record, or refuse, so it is tried in a transaction that is rolled back. */
     @Override
     public void requireUnused(StoredRow row) {
+        keeper.accept(row);
         if (beforeAnnul.isEmpty() || approvalToAnnul(row).isPresent()) {
             changes.get().requireUnused(name, parts, row);
+        } else {
+            changes.get().rehearse(() -> {
+                beforeAnnul.get().accept(row);
+                changes.get().requireUnused(name, parts, row);
+            });
         }
     }
 
@@ -419,6 +432,7 @@ public final class RowCorrections implements Correctable<StoredRow> {
 
     @Override
     public void annul(StoredRow row, String grounds) {
+        keeper.accept(row);
         beforeAnnul.ifPresent(it -> it.accept(row));
         announcement.announce(row, JsonNodeFactory.instance.objectNode(), grounds);
         changes.get().annul(name, parts, row, grounds);

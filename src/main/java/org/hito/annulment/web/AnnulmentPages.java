@@ -45,7 +45,7 @@ class AnnulmentPages {
         model.addAttribute("record", record);
         try {
             record.requireUnused();
-        } catch (DependentRecords prevented) {
+        } catch (DependentRecords | StateConflict prevented) {
             model.addAttribute("refused", prevented).addAttribute("prevented", true);
         }
         return "annulment/annul";

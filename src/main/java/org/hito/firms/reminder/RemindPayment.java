@@ -100,10 +100,16 @@ public class RemindPayment implements ButtonCommand<Charge, FirmQuestion>, Subje
 
     /** A second reminder is possible only after the firm has answered the first. */
     @Override
+    public Permission precondition(Charge charge) {
+        return Permission.granted()
+                .unless(
+                        questions.openOn(charge.id()).stream().findFirst(),
+                        it -> StateConflict.harmless(
+                                "problem.firm-reminded", charge.firm(), dateFormatter.day(it.askedAt())));
+    }
+
+    @Override
     public FirmQuestion execute(Charge charge) {
-        questions.openOn(charge.id()).stream().findFirst().ifPresent(it -> {
-            throw StateConflict.harmless("problem.firm-reminded", charge.firm(), dateFormatter.day(it.askedAt()));
-        });
         return ask(charge);
     }
 
