@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -106,8 +107,11 @@ public record Comparison(
     public Comparison amendedBy(Amended amendments) {
         Set<String> all = new HashSet<>(events);
         amendments.types().forEach(it -> all.addAll(List.of(it.corrected(), it.annulled())));
-        return new Comparison(
-                name, Set.copyOf(all), ids, fields, match, rows, reading, later, entered, repeated, amendments);
+        Amended both = new Amended(
+                Stream.concat(amendments.types().stream(), amended.types().stream())
+                        .toList(),
+                amendments.reading());
+        return new Comparison(name, Set.copyOf(all), ids, fields, match, rows, reading, later, entered, repeated, both);
     }
 
     /** The page that reports a deleted row, or null if the page was the row's own. */

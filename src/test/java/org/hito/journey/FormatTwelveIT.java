@@ -14,13 +14,17 @@ import java.util.Set;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.assertj.core.groups.Tuple;
+import org.hito.testing.Answer;
 import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
+import org.springframework.test.web.servlet.MockMvc;
+import org.springframework.test.web.servlet.request.MockMvcRequestBuilders;
 import tools.jackson.databind.JsonNode;
 
 /** Tests upgrading from the data that Hito 0.4.0 wrote; see {@code released/e7529605/README.md}. */
@@ -32,6 +36,9 @@ class FormatTwelveIT extends ReleasedIntegrations {
 
     private static final String MOVED_IN = "Clúster Aguacate de Montebello";
     private static final String ANNULLED_PLEDGE = "32d97867-21dd-4a27-85ad-7c67db128158";
+
+    @Autowired
+    MockMvc pages;
 
     FormatTwelveIT() throws IOException {}
 
@@ -275,7 +282,7 @@ class FormatTwelveIT extends ReleasedIntegrations {
     }
 
     @Test
-    void damagedProjectInFormulationHasItsIncidentAndItsPagesOpen() {
+    void aProjectThatCouldNotBeFormulatedReachesItsGate() {
         String initiative = people.initiative("Clúster Panela de Villanueva");
         JsonNode project = project("Laboratorio de diseño");
 
@@ -290,10 +297,15 @@ class FormatTwelveIT extends ReleasedIntegrations {
         assertPageShows("director", "/projects/" + id(project), "Laboratorio de diseño");
         assertPageShows(
                 "director", "/tasks/" + id(task("director", initiative, "formulate-project")), "Formular el proyecto");
+
+        player.complete("director", initiative, task("director", initiative, "formulate-project"), Map.of());
+
+        assertThat(rows(player.tasks("director", initiative), "/definition")).contains(tuple("decide-gate"));
+        assertThat(get("admin", "/api/incidents").toString()).doesNotContain(initiative);
     }
 
     @Test
-    void damagedAnnulmentHasLeftAPledgeWithoutItsProjectAndItsPagesOpen() {
+    void aPledgeThatLostItsProjectIsAnnulledWithItsInitiative() {
         String initiative = people.initiative("Clúster Cacao de Villanueva");
         JsonNode pledge = pledge("/api/initiatives/" + initiative, "Chocolates Tucán S.A.S.");
         String workbook = issued("/annulledWorkbook/id");
@@ -313,10 +325,26 @@ class FormatTwelveIT extends ReleasedIntegrations {
                 "/actors/" + pledge.at("/organisation/id").asString() + "/statement",
                 "Clúster Cacao de Villanueva");
         assertPageShows("director", "/confirmed-imports/" + workbook, "Era el libro de otra cámara");
+
+        submit("director", "/contributions/" + id(pledge), "/records/contribution/" + id(pledge) + "/annul");
+        submit(
+                "director",
+                "/records/initiative/" + initiative + "/annul",
+                "/records/initiative/" + initiative + "/annul");
+
+        assertThat(get("director", "/api/initiatives/" + initiative)
+                        .path("annulled")
+                        .asBoolean())
+                .isTrue();
+        assertThat(get(
+                                "director",
+                                "/api/actors/" + pledge.at("/organisation/id").asString() + "/statement")
+                        .toString())
+                .doesNotContain(initiative);
     }
 
     @Test
-    void damagedMigrationHasOpenedAStepTwiceAndItsPagesOpen() {
+    void aStepThatAMigrationOpenedTwiceLosesItsDuplicate() {
         String initiative = people.initiative("Cerámica del Carmen");
         List<JsonNode> tasks = player.tasks("director", initiative);
 
@@ -325,6 +353,25 @@ class FormatTwelveIT extends ReleasedIntegrations {
         assertPageShows("director", "/initiatives/" + initiative, "Comparar experiencias");
         assertPageShows("director", "/initiatives/" + initiative + "/diagram", "Cerámica del Carmen");
         tasks.forEach(task -> assertPageShows("director", "/tasks/" + id(task), "Comparar experiencias"));
+
+        submit(
+                "admin",
+                "/incidents",
+                "/incidents/" + id(only(get("admin", "/api/incidents"), "/initiative", initiative)) + "/remove");
+
+        assertThat(player.tasks("director", initiative)).hasSize(1);
+        assertThat(get("admin", "/api/incidents").toString()).doesNotContain(initiative);
+    }
+
+    /** Sends reasons to an address that the page offers. */
+    private void submit(String person, String page, String action) {
+        assertPageShows(person, page, action);
+        Answer.of(
+                pages,
+                302,
+                MockMvcRequestBuilders.post(action)
+                        .param("grounds", "Lo dejó la versión anterior")
+                        .with(as.visitor(person)));
     }
 
     private void assertPageShows(String person, String path, String text) {

@@ -122,7 +122,7 @@ public class ImportAnnulment implements Annullable<ImportBatch> {
     public void annul(ImportBatch batch, String grounds) {
 
         List<ImportItem> items = batches.lastFirst(batch.id());
-        int kept = 0;
+
         int from = 0;
         while (from < items.size()) {
             String type = items.get(from).type();
@@ -130,29 +130,30 @@ public class ImportAnnulment implements Annullable<ImportBatch> {
             while (to < items.size() && items.get(to).type().equals(type)) {
                 to++;
             }
-            kept += reverse(batch, type, items.subList(from, to), grounds);
+            reverse(batch, type, items.subList(from, to), grounds);
             from = to;
         }
         batches.forgetReplacedValues(batch.id());
+        List<ImportBatches.Count> counts = batches.counts(batch.id());
+        int kept = Math.toIntExact(
+                counts.stream().mapToLong(ImportBatches.Count::kept).sum());
         AuditEntry entry = ImportBatchRecords.entry(ImportBatchRecords.ANNULLED, batch)
                 .with("reversed", items.size() - kept)
                 .with("kept", kept);
         annulments.add(type(), batch.id(), grounds, null, entry);
-        Set<String> keptTypes = batches.counts(batch.id()).stream()
+        Set<String> keptTypes = counts.stream()
                 .filter(it -> it.kept() > 0)
                 .map(ImportBatches.Count::type)
                 .collect(Collectors.toSet());
         approvals.forEach(it -> it.annulled(batch, grounds, keptTypes));
     }
 
-    /** Returns how many records stay. */
-    private int reverse(ImportBatch batch, String type, List<ImportItem> items, String grounds) {
+    private void reverse(ImportBatch batch, String type, List<ImportItem> items, String grounds) {
         Map<UUID, KeptReason> kept =
                 reversal(type).map(it -> it.reverse(items, grounds)).orElseGet(() -> unchanged.annul(items, grounds));
         if (!kept.isEmpty()) {
             batches.keep(batch.id(), type, kept);
         }
-        return kept.size();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package org.hito.annulment.batch;
 
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,13 +26,19 @@ public class ImportedRecordAnnuller {
     private final Annulments annulments;
     private final History history;
     private final Savepoints savepoints;
+    private final ImportBatches batches;
 
     ImportedRecordAnnuller(
-            AnnullableRecordLoader records, Annulments annulments, History history, Savepoints savepoints) {
+            AnnullableRecordLoader records,
+            Annulments annulments,
+            History history,
+            Savepoints savepoints,
+            ImportBatches batches) {
         this.records = records;
         this.annulments = annulments;
         this.history = history;
         this.savepoints = savepoints;
+        this.batches = batches;
     }
 
     /** See {@link ImportReversal#reverse}. */
@@ -44,6 +51,15 @@ public class ImportedRecordAnnuller {
         Map<UUID, KeptReason> kept = new HashMap<>();
         items.forEach(item -> annul(item, annulment).ifPresent(reason -> kept.put(item.record(), reason)));
         return kept;
+    }
+
+    /** Tries again to annul those of the records that a rule has kept, if the import that is being annulled brought them with this owner. */
+    public void annulKept(UUID owner, Collection<UUID> records, String grounds) {
+        for (ImportItem item : batches.refusedBeside(owner, records)) {
+            if (annul(item, record -> record.annul(grounds)).isEmpty()) {
+                batches.unkeep(item);
+            }
+        }
     }
 
     private Optional<KeptReason> annul(ImportItem item, Consumer<AnnullableRecord> annulment) {

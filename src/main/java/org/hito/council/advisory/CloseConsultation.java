@@ -122,6 +122,15 @@ public class CloseConsultation
         }
     }
 
+    /** Ends the consultation, if it is still open, because its subject has ended. The caller ends the process. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void withdraw(UUID id) {
+        OpinionRequest request = table.lock(id);
+        if (request.open()) {
+            end(request, ConsultationEnd.WITHDRAWN, null, null);
+        }
+    }
+
     void end(OpinionRequest request, ConsultationEnd how, @Nullable UUID by, @Nullable String grounds) {
         OpinionRequest.End end = new OpinionRequest.End(clock.instant(), how, by, grounds);
         table.end(request.id(), end);

@@ -19,13 +19,21 @@ public class RecalledRounds {
     private final RoundProcess token;
     private final CouncilAuditWriter auditLog;
     private final Clock clock;
+    private final RoundTable rounds;
 
-    RecalledRounds(JdbcClient jdbc, RoundWriter writer, RoundProcess token, CouncilAuditWriter auditLog, Clock clock) {
+    RecalledRounds(
+            JdbcClient jdbc,
+            RoundWriter writer,
+            RoundProcess token,
+            CouncilAuditWriter auditLog,
+            Clock clock,
+            RoundTable rounds) {
         this.jdbc = jdbc;
         this.writer = writer;
         this.token = token;
         this.auditLog = auditLog;
         this.clock = clock;
+        this.rounds = rounds;
     }
 
     /** Whether anyone has voted on the item, including by phone, or a session has opened it. Earlier rounds count too. */
@@ -58,5 +66,20 @@ public class RecalledRounds {
         } else {
             token.roundClosed(round.item().id());
         }
+    }
+
+    /** Returns false, and changes nothing, unless the matter's latest round is adjourned. Fails if a vote has opened meanwhile. */
+    public boolean withdrawIfAdjourned(UUID item) {
+        Round round = rounds.lockLast(item).orElseThrow();
+        if (round.open()) {
+            throw new StateConflict("problem.project-in-vote");
+        }
+        if (!round.held()) {
+            return false;
+        }
+        round.recall(null, clock.instant());
+        writer.end(round);
+        auditLog.takenBack(round);
+        return true;
     }
 }

@@ -315,7 +315,7 @@ public final class Round {
     }
 
     /** Like {@link #withdraw}, but the round may also be adjourned. The date of the adjournment stays on record. */
-    void recall(String grounds, Instant now) {
+    void recall(@Nullable String grounds, Instant now) {
         if (!held()) {
             mustBeOpen();
         }

@@ -97,6 +97,7 @@ class ContributionRecords implements RecordDeclaration {
                                 .matching("it.purpose", Searchable.ORGANISATION)
                                 .noting("o.name"))
                         .parts("contribution_movement", "contribution_change", "resource_plan")
+                        .refersTo("project", Annulments.notAnnulled(Contribution.TYPE, "it.id"))
                         .readableBy(TEAM)
                         .events(
                                 "actor.contribution-changed",

@@ -9,6 +9,7 @@ import java.util.function.Predicate;
 import org.hito.annulment.Annulments;
 import org.hito.annulment.DependentRecords;
 import org.hito.annulment.DependentRecords.Dependent;
+import org.hito.audit.ChangeLog;
 import org.hito.command.Target;
 import org.hito.finance.ledger.EntryTitles;
 import org.hito.finance.ledger.LedgerEntries;
@@ -118,6 +119,16 @@ class PledgeCorrections implements Correctable<Contribution> {
     @Override
     public Permission permission(Contribution pledge) {
         return team.permission(pledge.initiative());
+    }
+
+    @Override
+    public ChangeLog changes(Contribution pledge) {
+        return ChangeLog.ofInitiative(
+                        pledge.initiative(),
+                        ContributionAuditWriter.CORRECTED,
+                        ContributionAuditWriter.RESCHEDULED,
+                        ContributionAuditWriter.WRITTEN_OFF)
+                .about(pledge.id());
     }
 
     @Override

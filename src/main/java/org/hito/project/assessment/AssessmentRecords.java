@@ -14,6 +14,7 @@ import org.hito.audit.ErasureTerms;
 import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.project.register.ProjectAuditWriter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -49,7 +50,9 @@ class AssessmentRecords implements RecordDeclaration {
                         "project.scope-clear",
                         "project.scope-flagged")
                 .retainedAs(DECISIONS, "project_assessment", "project.gate-assessed")
-                .comparedBy(this::comparisons));
+                .comparedBy(() -> comparisons().stream()
+                        .map(it -> it.amendedBy(ProjectAuditWriter.REMOVALS))
+                        .toList()));
     }
 
     private List<Comparison> comparisons() {

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param rule the rule that made this person the decider; null if a council decided, and in older decisions
  * @param item the id of the question put to the council, or null
  * @param released the money that the decision released
+ * @param beforeGate whether the project was cancelled before it had reached this gate
  */
 public record GateDecision(
         int number,
@@ -27,4 +28,11 @@ public record GateDecision(
         @Nullable GateRule rule,
         @Nullable UUID item,
         BigDecimal released,
-        Instant at) {}
+        Instant at,
+        boolean beforeGate) {
+
+    /** Whether the project waits at the same gate once it is resumed or reopened. */
+    public boolean staysAtGate() {
+        return outcome == GateOutcome.HOLD || (outcome == GateOutcome.KILL && !beforeGate);
+    }
+}

@@ -60,8 +60,8 @@ public class GateDecisions {
         jdbc.sql(
                         """
                         INSERT INTO project_decision
-                          (project, number, gate, outcome, grounds, held_until, decided_by, rule, item, released, at)
-                        SELECT :project, count(*) + 1, :gate, :outcome, :grounds, :until, :by, :rule, :item, :released, :at
+                          (project, number, gate, outcome, grounds, held_until, decided_by, rule, item, released, at, before_gate)
+                        SELECT :project, count(*) + 1, :gate, :outcome, :grounds, :until, :by, :rule, :item, :released, :at, :beforeGate
                         FROM project_decision WHERE project = :project
                         """)
                 .param("project", project)
@@ -74,6 +74,7 @@ public class GateDecisions {
                 .param("item", decision.item())
                 .param("released", decision.released())
                 .param("at", Timestamp.from(decision.at()))
+                .param("beforeGate", decision.beforeGate())
                 .update();
     }
 }

@@ -3,6 +3,7 @@ package org.hito.project.document;
 import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.hito.command.Commands;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
@@ -65,8 +66,9 @@ class GateDeciderViews {
 
     List<String> allowedCommands(Project project) {
         boolean waits = tasks.isOpen(project.id().toString(), ProjectModels.DECISIONS);
-        return waits && deciders.of(project).permission(currentUser.person()).isGranted()
-                ? List.of("decide-gate")
-                : commands.may(project);
+        boolean decides =
+                waits && deciders.of(project).permission(currentUser.person()).isGranted();
+        return Stream.concat(decides ? Stream.of("decide-gate") : Stream.empty(), commands.may(project).stream())
+                .toList();
     }
 }

@@ -1,14 +1,14 @@
 package org.hito.project.gate;
 
+import java.math.BigDecimal;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import org.hito.audit.AuditLog;
 import org.hito.council.condition.DropObsoleteConditions;
-import org.hito.initiative.TeamRole;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
 import org.hito.project.assessment.Assessment;
 import org.hito.project.assessment.Assessments;
@@ -26,7 +26,6 @@ import org.hito.project.register.ProjectAuditWriter;
 import org.hito.project.register.ProjectSheets;
 import org.hito.project.register.Projects;
 import org.hito.project.register.ReleaseCondition;
-import org.hito.workflow.task.InAppNotifications;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
@@ -48,10 +47,11 @@ public class DecideGate {
     private final GateDecisions decisions;
     private final GateDeciders deciders;
     private final DropObsoleteConditions dropObsoleteConditions;
-    private final InAppNotifications inAppNotifications;
     private final AuditLog auditLog;
     private final Clock clock;
     private final ObjectProvider<ReleaseCondition> conditions;
+    private final GateNotifications notifications;
+    private final CurrentUser currentUser;
 
     DecideGate(
             Projects projects,
@@ -62,10 +62,11 @@ public class DecideGate {
             GateDecisions decisions,
             GateDeciders deciders,
             DropObsoleteConditions dropObsoleteConditions,
-            InAppNotifications inAppNotifications,
             AuditLog auditLog,
             Clock clock,
-            ObjectProvider<ReleaseCondition> conditions) {
+            ObjectProvider<ReleaseCondition> conditions,
+            GateNotifications notifications,
+            CurrentUser currentUser) {
         this.projects = projects;
         this.sheets = sheets;
         this.assessments = assessments;
@@ -74,10 +75,11 @@ public class DecideGate {
         this.decisions = decisions;
         this.deciders = deciders;
         this.dropObsoleteConditions = dropObsoleteConditions;
-        this.inAppNotifications = inAppNotifications;
         this.auditLog = auditLog;
         this.clock = clock;
         this.conditions = conditions;
+        this.notifications = notifications;
+        this.currentUser = currentUser;
     }
 
     /** The outcome, the decider and the reason. */
@@ -116,8 +118,8 @@ public class DecideGate {
                 auditLog.record(
                         ProjectAuditWriter.of(project, "project.money-freed").with("item", String.valueOf(item)));
             }
-            decisions.store(
-                    id,
+            record(
+                    project,
                     new GateDecision(
                             0,
                             gate,
@@ -128,26 +130,54 @@ public class DecideGate {
                             rule,
                             item,
                             gateResult.released(),
-                            now));
-            auditLog.record(ProjectAuditWriter.moved(project, "project.gate-decided")
-                    .with("gate", gate.name())
-                    .with("decision", verdict.outcome().name())
-                    .with("grounds", verdict.grounds())
-                    .with("gateRule", rule == null ? null : rule.name())
-                    .with(
-                            "until",
-                            verdict.until() == null ? null : verdict.until().toString())
-                    .with("released", gateResult.released())
-                    .with("parts", ProjectAuditWriter.parts(project.budget()))
-                    .with(ProjectAuditWriter.RELEASED_AT, ProjectAuditWriter.releases(project.budget()))
-                    .with("decidedAt", now.toString())
-                    .with(
-                            "decidedBy",
-                            verdict.person() == null ? null : verdict.person().toString())
-                    .with("item", item == null ? null : item.toString()));
-            notifyDirector(project, gate, verdict, rule);
+                            now,
+                            false));
             return gateResult;
         });
+    }
+
+    /** Cancels a running project for the current user, also while it or its initiative is on hold. The caller checks the permission. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    void cancel(UUID id, String grounds, GateRule rule, boolean beforeGate) {
+        Instant now = clock.instant();
+        dropObsoleteConditions.dropAll(sheets.items(id));
+        projects.changeEvenIfInactive(id, project -> {
+            project.mustBeRunning().require();
+            project.kill(now);
+            record(
+                    project,
+                    new GateDecision(
+                            0,
+                            project.gate(),
+                            GateOutcome.KILL,
+                            grounds,
+                            null,
+                            currentUser.person(),
+                            rule,
+                            null,
+                            BigDecimal.ZERO,
+                            now,
+                            beforeGate));
+            return project;
+        });
+    }
+
+    private void record(Project project, GateDecision decision) {
+        decisions.store(project.id(), decision);
+        auditLog.record(ProjectAuditWriter.moved(project, "project.gate-decided")
+                .with("gate", decision.gate().name())
+                .with("decision", decision.outcome().name())
+                .with("grounds", decision.grounds())
+                .with("gateRule", Objects.toString(decision.rule(), null))
+                .with("until", Objects.toString(decision.heldUntil(), null))
+                .with("released", decision.released())
+                .with("parts", ProjectAuditWriter.parts(project.budget()))
+                .with(ProjectAuditWriter.RELEASED_AT, ProjectAuditWriter.releases(project.budget()))
+                .with("decidedAt", decision.at().toString())
+                .with("decidedBy", Objects.toString(decision.decidedBy(), null))
+                .with("item", Objects.toString(decision.item(), null))
+                .with("beforeGate", decision.beforeGate()));
+        notifications.send(project, decision);
     }
 
     /** Whether the money that passing the gate would release may be released now. */
@@ -157,31 +187,6 @@ public class DecideGate {
                 : conditions.stream()
                         .map(it -> it.toRelease(project.initiative()))
                         .reduce(Permission.granted(), Permission::and);
-    }
-
-    /**
-     * Notifies the director if another person decided under separation of duties. Council decisions appear on the start page
-     * instead.
-     */
-    private void notifyDirector(Project project, Gate gate, Verdict verdict, @Nullable GateRule rule) {
-        if (rule == null || rule == GateRule.DIRECTOR || rule == GateRule.NOBODY_ELSE) {
-            return;
-        }
-        inAppNotifications.put(
-                List.of(InAppNotifications.key(TeamRole.DIRECTOR.modelName(), project.initiative())),
-                "project.gate-decided",
-                Map.of(
-                        "name",
-                        project.name(),
-                        "gate",
-                        gate.name(),
-                        "gateOutcome",
-                        verdict.outcome().name(),
-                        "grounds",
-                        verdict.grounds(),
-                        "path",
-                        "/projects/" + project.id()),
-                project.initiative());
     }
 
     /** Returns the rule that lets this person decide, and throws if the person may not. Returns null if a council decided. */

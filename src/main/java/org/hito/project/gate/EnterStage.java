@@ -28,21 +28,22 @@ public class EnterStage {
         this.decisions = decisions;
     }
 
-    /** Returns the work that the stage requires. A new idea and a reopened project go straight to the gate. */
+    /** Returns the work that the stage requires. A new idea, and a project that was cancelled at its gate, go straight to the gate. */
     @Transactional(propagation = Propagation.MANDATORY)
     public Work execute(UUID id, @Nullable Gate gate) {
         GateDecision latest = decisions.latest(id).orElse(null);
-        if (latest != null && latest.outcome() == GateOutcome.KILL) {
+        boolean reopened = latest != null && latest.outcome() == GateOutcome.KILL;
+        if (latest != null && reopened && !latest.beforeGate()) {
             return Work.NONE;
         }
         Gate approved = latest != null && latest.outcome() == GateOutcome.GO ? latest.gate() : null;
-        Project project = projects.enter(id, gate, approved);
+        Project project = projects.enter(id, latest != null && reopened ? latest.gate() : gate, approved);
         auditLog.record(ProjectAuditWriter.of(project, "project.stage-entered")
                 .with("stage", project.stage().name())
                 .with("gate", project.gate().name())
                 .with("again", project.recycled()));
         return switch (project.gate()) {
-            case G0 -> latest == null ? Work.NONE : Work.REVISE_IDEA;
+            case G0 -> latest == null || (reopened && !project.recycled()) ? Work.NONE : Work.REVISE_IDEA;
             case G1 -> Work.SCREEN_PROJECT;
             case G2 -> Work.FORMULATE_PROJECT;
             case G3 -> Work.REPORT_PROGRESS;

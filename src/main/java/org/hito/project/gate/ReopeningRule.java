@@ -16,7 +16,7 @@ import org.hito.project.register.Project;
 import org.hito.project.register.ProjectStatus;
 import org.springframework.stereotype.Component;
 
-/** Says whether the current user may now reopen a project that was cancelled at a gate. */
+/** Says whether the current user may now reopen a cancelled project. */
 @Component
 class ReopeningRule {
 
@@ -25,18 +25,21 @@ class ReopeningRule {
     private final Initiatives initiatives;
     private final Bodies bodies;
     private final CurrentUser currentUser;
+    private final CancellationRule cancelling;
 
     ReopeningRule(
             GateDecisions decisions,
             GateDeciders deciders,
             Initiatives initiatives,
             Bodies bodies,
-            CurrentUser currentUser) {
+            CurrentUser currentUser,
+            CancellationRule cancelling) {
         this.decisions = decisions;
         this.deciders = deciders;
         this.initiatives = initiatives;
         this.bodies = bodies;
         this.currentUser = currentUser;
+        this.cancelling = cancelling;
     }
 
     Permission permission(Project project) {
@@ -48,7 +51,9 @@ class ReopeningRule {
         Initiative initiative = initiatives.get(project.initiative());
         UUID person = currentUser.person();
         boolean decides = cancellation.get().item() == null
-                ? deciders.of(project).people().contains(person)
+                ? (cancellation.get().beforeGate() ? cancelling.decider(project) : deciders.of(project))
+                        .people()
+                        .contains(person)
                 : initiative.body() != null && bodies.chairedBy(person).contains(initiative.body());
         return Permission.granted()
                 .unless(!decides, () -> new NotAllowed("problem.only-decider-reopens"))

@@ -1,5 +1,6 @@
 package org.hito.project.gate;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.hito.initiative.Initiative;
@@ -7,7 +8,6 @@ import org.hito.initiative.Initiatives;
 import org.hito.project.assessment.GateDecision;
 import org.hito.project.assessment.GateDecisions;
 import org.hito.project.register.Gate;
-import org.hito.project.register.GateOutcome;
 import org.hito.project.register.MacroProjects;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectSheets;
@@ -74,7 +74,7 @@ public class RouteToGateDecider {
             return Routing.NOBODY;
         }
         Initiative initiative = initiatives.get(project.initiative());
-        if (macro.is(project.budget().total()) || project.stopped() || decisions.rejectedByCouncil(id)) {
+        if (isForCouncil(project)) {
             return new Routing(Decider.COUNCIL, submitProjectToCouncil.execute(project, initiative), null);
         }
         if (alreadyAdvised(project)) {
@@ -86,14 +86,28 @@ public class RouteToGateDecider {
                 .orElse(Routing.NOBODY);
     }
 
+    /** Whether the council decides the project's current gate. */
+    boolean isForCouncil(Project project) {
+        return project.gate() == Gate.G2
+                && (macro.is(project.budget().total())
+                        || project.stopped()
+                        || decisions.rejectedByCouncil(project.id()));
+    }
+
     /**
-     * Whether the advisers were already consulted at this gate before the project was put on hold or cancelled. They were
-     * not if the project could not be decided then.
+     * Whether the advisers were consulted on this formulation before the project was put on hold or cancelled at the gate. They were
+     * not if the project could not be decided then. An imported project may have no decision yet.
      */
     private boolean alreadyAdvised(Project project) {
         List<GateDecision> decided = decisions.of(project.id());
-        GateDecision last = decided.get(decided.size() - 1);
-        return (last.outcome() == GateOutcome.HOLD || last.outcome() == GateOutcome.KILL)
-                && sheets.advisersConsultedAt(project.id(), last.gate());
+        if (decided.isEmpty() || !decided.get(decided.size() - 1).staysAtGate()) {
+            return false;
+        }
+        Instant stageBegan = decided.stream()
+                .filter(it -> !it.staysAtGate())
+                .map(GateDecision::at)
+                .reduce((earlier, later) -> later)
+                .orElse(Instant.MIN);
+        return sheets.advisersConsultedSince(project.id(), stageBegan);
     }
 }

@@ -4,55 +4,65 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import org.hito.annulment.batch.ImportItem;
 import org.hito.annulment.batch.ImportReversal;
+import org.hito.annulment.batch.ImportedRecordAnnuller;
 import org.hito.annulment.batch.KeptReason;
 import org.hito.audit.Amendable;
 import org.hito.audit.AuditLog;
-import org.hito.finance.contribution.AnnulledProjectMoney;
+import org.hito.audit.ChangeLog;
+import org.hito.audit.History;
+import org.hito.finance.contribution.Contribution;
+import org.hito.finance.contribution.Contributions;
+import org.hito.platform.NotFound;
 import org.hito.platform.ProblemException;
 import org.hito.platform.Savepoints;
 import org.hito.platform.StateConflict;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAuditWriter;
-import org.hito.project.register.ProjectModels;
+import org.hito.project.register.ProjectRemoval;
 import org.hito.project.register.Projects;
 import org.hito.register.RowRemoval;
-import org.hito.workflow.engine.Processes;
+import org.hito.workflow.task.FormEntries;
 import org.springframework.stereotype.Component;
 
 /**
- * Deletes the projects of an annulled import, unless they have been worked on. They remain in the audit log and in as-of
+ * Deletes the projects of an annulled import, unless they have been worked on or still have money. They remain in the audit log and in as-of
  * views.
  */
 @Component
 class ProjectImportReversal implements ImportReversal {
 
-    /** What an import stores. Answers, assessments and decisions come from later work, and prevent the removal. */
-    private static final Set<String> PARTS = Set.of("project_part", "project_result", "project_deliverable");
-
     private final Projects projects;
-    private final AnnulledProjectMoney money;
     private final RowRemoval removal;
-    private final Processes processes;
     private final Savepoints savepoints;
     private final AuditLog auditLog;
+    private final ProjectRemoval preparation;
+    private final ImportedRecordAnnuller unchanged;
+    private final Contributions contributions;
+    private final FormEntries entries;
+    private final History history;
 
     ProjectImportReversal(
             Projects projects,
-            AnnulledProjectMoney money,
             RowRemoval removal,
-            Processes processes,
             Savepoints savepoints,
-            AuditLog auditLog) {
+            AuditLog auditLog,
+            ProjectRemoval preparation,
+            ImportedRecordAnnuller unchanged,
+            Contributions contributions,
+            FormEntries entries,
+            History history) {
         this.projects = projects;
-        this.money = money;
         this.removal = removal;
-        this.processes = processes;
         this.savepoints = savepoints;
         this.auditLog = auditLog;
+        this.preparation = preparation;
+        this.unchanged = unchanged;
+        this.contributions = contributions;
+        this.entries = entries;
+        this.history = history;
     }
 
     @Override
@@ -65,7 +75,14 @@ class ProjectImportReversal implements ImportReversal {
         Map<UUID, KeptReason> kept = new HashMap<>();
         for (ImportItem item : items) {
             try {
-                savepoints.run(() -> remove(item.record(), grounds));
+                Project project = projects.locked(item.record());
+                if (wasCorrected(project)) {
+                    kept.put(item.record(), KeptReason.CHANGED);
+                } else {
+                    savepoints.run(() -> remove(project, grounds));
+                }
+            } catch (NotFound annulledAlready) {
+                // Somebody has annulled it on its own.
             } catch (ProblemException used) {
                 kept.put(item.record(), KeptReason.USED);
             }
@@ -73,14 +90,27 @@ class ProjectImportReversal implements ImportReversal {
         return kept;
     }
 
-    private Project remove(UUID id, String grounds) {
-        Project project = projects.locked(id);
-        money.remove(id, grounds);
-        if (removal.isUsed("project", PARTS, id)) {
+    private boolean wasCorrected(Project project) {
+        return !history.of(
+                        ChangeLog.ofInitiative(project.initiative(), ProjectAuditWriter.CORRECTED)
+                                .about(project.id()),
+                        1)
+                .isEmpty();
+    }
+
+    private Project remove(Project project, String grounds) {
+        UUID id = project.id();
+        // A running project keeps its only pledge from a firm, so that pledge can go only once the project has ended.
+        projects.change(id, it -> {
+            it.kill(it.proposedAt());
+            return it;
+        });
+        unchanged.annulKept(
+                id, contributions.ofProject(id).stream().map(Contribution::id).toList(), grounds);
+        preparation.prepare(id, grounds);
+        if (!entries.about(id.toString()).isEmpty() || !removal.removeIfUnused("project", ProjectRemoval.PARTS, id)) {
             throw new StateConflict("KeptReason.USED");
         }
-        processes.end(ProjectModels.GATING, List.of(id.toString()));
-        removal.removeIfUnused("project", PARTS, id);
         auditLog.record(ProjectAuditWriter.of(project, ProjectAuditWriter.REMOVED)
                 .with(Amendable.RECORD, id.toString())
                 .with("grounds", grounds));

@@ -3,7 +3,6 @@ package org.hito.project.money;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import org.hito.finance.contribution.ContributionSource;
 import org.hito.finance.contribution.Contributions;
 import org.hito.finance.contribution.InKind;
@@ -11,10 +10,8 @@ import org.hito.finance.contribution.InKindMeasure;
 import org.hito.finance.contribution.PledgeTerms;
 import org.hito.finance.contribution.Valuation;
 import org.hito.finance.ledger.Spendings;
-import org.hito.organisation.register.ClusterParticipant;
 import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.ParticipantRegister;
-import org.hito.organisation.register.RegisteredParticipant;
 import org.hito.project.register.Project;
 import org.hito.project.register.PromisedContribution;
 import org.springframework.stereotype.Component;
@@ -52,11 +49,12 @@ public class ProjectFunding {
                 project.contributions().stream()
                         .map(it -> OrganisationFacts.named(it.contributor(), it.kind()))
                         .toList());
-        Map<String, UUID> organisations = register.of(initiative).stream()
-                .collect(Collectors.toMap(
-                        it -> ClusterParticipant.normalised(it.actor().name()),
-                        RegisteredParticipant::organisation,
-                        (one, same) -> one));
+        // A name may be that of an organisation which has since been renamed or merged.
+        Map<String, ParticipantRegister.Part> contributors = register.parts(
+                initiative,
+                project.contributions().stream()
+                        .map(PromisedContribution::contributor)
+                        .toList());
         contributions.syncWithForm(
                 initiative,
                 project.id(),
@@ -64,8 +62,8 @@ public class ProjectFunding {
                 project.contributions().stream()
                         .map(it -> promise(
                                 it,
-                                Objects.requireNonNull(
-                                        organisations.get(ClusterParticipant.normalised(it.contributor())))))
+                                Objects.requireNonNull(contributors.get(it.contributor()))
+                                        .organisation()))
                         .toList());
     }
 

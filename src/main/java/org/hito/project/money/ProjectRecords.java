@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.hito.annulment.Annulments;
-import org.hito.audit.Amendable;
 import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Reading;
 import org.hito.audit.Comparison.Rows;
@@ -93,10 +92,6 @@ class ProjectRecords implements RecordDeclaration {
     private static final Set<String> DESCRIBED =
             Set.of("project.proposed", "project.idea-revised", ProjectAuditWriter.IMPORTED);
     private static final List<String> EARLIER = List.of("earlierGate", "decided", "decidedBy", "minutes");
-
-    /** Makes the comparisons expect no rows of a project whose import was annulled. */
-    private static final Comparison.Amended REMOVALS = new Comparison.Amended(
-            List.of(Amendable.annulledOnly(PROJECT, "project", ProjectAuditWriter.REMOVED)), (event, value) -> value);
 
     private static final String SHARED_EXPENSES = "SELECT * FROM project_spending WHERE contribution IS NULL";
 
@@ -181,7 +176,7 @@ class ProjectRecords implements RecordDeclaration {
                                         "/projects/{id}",
                                         PROJECT,
                                         "SELECT id, project AS page FROM project_spending WHERE contribution IS NULL")
-                                .amendedBy(REMOVALS)))
+                                .amendedBy(ProjectAuditWriter.REMOVALS)))
                         .searchable(Searchable.of(
                                         "expense",
                                         "project_spending it JOIN project p ON p.id = it.project AND "
@@ -194,6 +189,9 @@ class ProjectRecords implements RecordDeclaration {
                                 .noting("it.payee")
                                 .dated("it.spent_on")
                                 .visibleIf(scope -> scope.worksIn("p.initiative")))
+                        .comparedBy(() -> spendingComparisons().stream()
+                                .map(it -> it.amendedBy(ProjectAuditWriter.REMOVALS))
+                                .toList())
                         .parts("project_contribution")
                         .readableBy(TEAM)
                         .events("project.expense-annulled", "project.money-spent", "project.spending-refused")
@@ -246,6 +244,7 @@ class ProjectRecords implements RecordDeclaration {
                                 "project.stop-over",
                                 "project.submission-recalled",
                                 "project.taken-up")
+                        .amendable("project", ProjectAuditWriter.CORRECTED, ProjectAuditWriter.ANNULLED)
                         .with(projectEvents())
                         .processes(READERS, "project-gating", "project-stage")
                         .ownedBy("initiative")
@@ -263,7 +262,7 @@ class ProjectRecords implements RecordDeclaration {
                                 "budget",
                                 "spending"))
                         .comparedBy(() -> comparisons().stream()
-                                .map(it -> it.amendedBy(REMOVALS))
+                                .map(it -> it.amendedBy(ProjectAuditWriter.REMOVALS))
                                 .toList()));
     }
 
@@ -307,17 +306,19 @@ class ProjectRecords implements RecordDeclaration {
                                         "decidedAt",
                                         "decidedBy",
                                         "gateRule",
+                                        "beforeGate",
                                         NUMBER),
                                 EACH,
                                 of(
                                         """
                                         SELECT d.project, d.gate, d.outcome AS decision, d.released, d.grounds, d.held_until AS until, d.item,
-                                          d.at AS "decidedAt", d.decided_by AS "decidedBy", d.rule AS "gateRule", p.initiative,
+                                          d.at AS "decidedAt", d.decided_by AS "decidedBy", d.rule AS "gateRule",
+                                          d.before_gate AS "beforeGate", p.initiative,
                                           CASE WHEN d.number <> (SELECT count(*) FROM project_decision o
                                             WHERE o.project = d.project AND (o.at, o.number) <= (d.at, d.number)) THEN d.number END AS number
                                         FROM project_decision d JOIN project p ON p.id = d.project ORDER BY d.project, d.number
                                         """))
-                        .since("decidedAt", "decidedBy", "gateRule"),
+                        .since("decidedAt", "decidedBy", "gateRule", "beforeGate"),
                 new Comparison(
                         PROJECT,
                         Set.of("project.stage-entered", ProjectAuditWriter.IMPORTED),
@@ -507,7 +508,11 @@ class ProjectRecords implements RecordDeclaration {
                                         FROM project p
                                         """,
                                         AuditedRows.moments(ProjectAuditWriter.RELEASED_AT)))
-                        .since("parts", ProjectAuditWriter.RELEASED_AT),
+                        .since("parts", ProjectAuditWriter.RELEASED_AT));
+    }
+
+    private List<Comparison> spendingComparisons() {
+        return List.of(
                 new Comparison(
                                 SPENDING,
                                 Set.of("project.money-spent"),

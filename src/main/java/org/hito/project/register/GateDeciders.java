@@ -74,6 +74,10 @@ public class GateDeciders {
                 .orElseGet(() -> director(GateRule.NOBODY_ELSE, initiative));
     }
 
+    public Decider director(Project project) {
+        return director(GateRule.DIRECTOR, initiatives.get(project.initiative()));
+    }
+
     private static Decider director(GateRule rule, Initiative initiative) {
         return new Decider(
                 rule, Set.of(initiative.directing()), List.of(InAppNotifications.key("director", initiative.id())));

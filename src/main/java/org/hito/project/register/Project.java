@@ -10,10 +10,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.hito.project.register.BudgetPart.Purpose;
 import org.hito.project.register.Deliverable.Progress;
 import org.hito.project.register.ExpectedResult.Measured;
+import org.hito.workflow.engine.ModelFailure;
 import org.jspecify.annotations.Nullable;
 import org.springframework.data.annotation.Id;
 import org.springframework.data.annotation.PersistenceCreator;
@@ -262,7 +264,7 @@ public class Project {
         Gate furthest = approved && !needsAnotherCycle() ? gate().after() : gate();
         Gate next = Objects.requireNonNullElse(chosen, recycled() ? gate().before() : furthest);
         if (next.compareTo(furthest) > 0) {
-            throw new IllegalStateException("The model leads to gate " + next + " before " + furthest + " is passed");
+            throw new ModelFailure.WrongOrder("The model leads to gate " + next + " before " + furthest + " is passed");
         }
         course = course.at(next);
     }
@@ -287,7 +289,7 @@ public class Project {
         course = course.adjourned(held);
     }
 
-    void kill(Instant at) {
+    public void kill(Instant at) {
         course = course.killed(at);
     }
 
@@ -319,6 +321,10 @@ public class Project {
 
     public ProjectStage stage() {
         return course.stage();
+    }
+
+    public Permission mustBeRunning() {
+        return Permission.granted().unless(!running(), () -> new StateConflict("problem.project-is." + status()));
     }
 
     public boolean running() {

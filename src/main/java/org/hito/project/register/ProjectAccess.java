@@ -80,7 +80,7 @@ public class ProjectAccess {
 
     /** Returns the project if the current user may see it. */
     public Project visible(UUID id) {
-        return asOfReader.readExisting("project", "id", id, () -> asOfReader.ifReadableNow(() -> loadVisible(id)));
+        return asOfReader.readExisting("project", id, () -> loadVisible(id));
     }
 
     private Project loadVisible(UUID id) {
@@ -287,6 +287,15 @@ public class ProjectAccess {
                                 ? new NotAllowed("problem.only-members-propose")
                                 : new NotFound("problem.initiative-not-found"))
                 .and(initiative.status().work());
+    }
+
+    /** The team and the project's working group may correct or annul it while the initiative is active. */
+    Permission permissionToCorrect(Project project) {
+        return Permission.granted()
+                .unless(
+                        !inTeam(project.initiative()) && !inGroup(project),
+                        () -> new NotAllowed("problem.only-members-correct-project"))
+                .and(initiatives.status(project.initiative()).work());
     }
 
     /** Whether the current user is in the initiative's team or in one of its open working groups. */

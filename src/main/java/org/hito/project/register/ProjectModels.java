@@ -12,6 +12,9 @@ public final class ProjectModels {
     /** The user tasks in which a person decides at a gate. */
     public static final Set<String> DECISIONS = Set.of("UserTask_DecideGate", "UserTask_DecideUnmet");
 
+    /** The user task that waits while a gate has put the project on hold. */
+    public static final String ON_HOLD = "UserTask_ResumeProject";
+
     private ProjectModels() {}
 
     /** The element of {@link #GATING} that calls the stage which ends at this gate. */

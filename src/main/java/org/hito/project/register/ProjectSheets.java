@@ -84,9 +84,9 @@ public class ProjectSheets implements FrozenDocuments, FrozenFileReferences {
 
     private record Of(UUID project) {}
 
-    /** Whether the advisers have been asked about the project at this gate. */
-    public boolean advisersConsultedAt(UUID project, Gate gate) {
-        return of(project).stream().anyMatch(it -> it.gate() == gate && it.request() != null);
+    public boolean advisersConsultedSince(UUID project, Instant since) {
+        return of(project).stream()
+                .anyMatch(it -> it.request() != null && !it.at().isBefore(since));
     }
 
     /** Returns the sheet submitted with a matter; empty if the matter is not about a project. */

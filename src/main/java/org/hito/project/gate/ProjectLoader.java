@@ -1,0 +1,52 @@
+package org.hito.project.gate;
+
+import org.hito.command.ApiView;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
+import org.hito.initiative.InitiativeLocks;
+import org.hito.project.document.ProjectView;
+import org.hito.project.document.ReadProject;
+import org.hito.project.register.Project;
+import org.hito.project.register.ProjectAccess;
+import org.hito.project.register.Projects;
+import org.springframework.stereotype.Component;
+
+/** Loads the project that a command acts on, and builds the command's response. */
+@Component
+class ProjectLoader implements SubjectLoader<Project>, ApiView<Project, ProjectView> {
+
+    private final Projects projects;
+    private final ProjectAccess access;
+    private final InitiativeLocks locks;
+    private final ReadProject read;
+
+    ProjectLoader(Projects projects, ProjectAccess access, InitiativeLocks locks, ReadProject read) {
+        this.projects = projects;
+        this.access = access;
+        this.locks = locks;
+        this.read = read;
+    }
+
+    @Override
+    public Project find(Target target) {
+        return access.visible(target.id("problem.project-not-found"));
+    }
+
+    /** Locks the initiative, so that it cannot close while one of its projects is being cancelled or reopened. */
+    @Override
+    public Project lock(Target target) {
+        Project project = find(target);
+        locks.lock(project.initiative());
+        return projects.get(project.id());
+    }
+
+    @Override
+    public String page(Project project) {
+        return "/projects/" + project.id();
+    }
+
+    @Override
+    public ProjectView view(Project project) {
+        return read.view(project);
+    }
+}

@@ -1,0 +1,129 @@
+package org.hito.onboarding;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import java.time.LocalDate;
+import java.util.Map;
+import org.hito.council.rule.Vote;
+import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.testing.HitoTest;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.ApplicationContext;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Tests projects that a workbook has brought in at each stage, together with gates, money and the workbook's annulment. */
+@HitoTest
+class ImportedProjectsTest {
+
+    @Autowired
+    ApplicationContext beans;
+
+    private ArrivalScene scene;
+    private LocalDate start;
+    private String firm;
+
+    @BeforeEach
+    void aDirectorWithACouncil() {
+        scene = new ArrivalScene(beans);
+        start = scene.today.minusYears(1);
+        firm = "Chocolates " + scene.mark;
+    }
+
+    @AfterEach
+    void restoreTheCouncil() {
+        scene.close();
+    }
+
+    @Test
+    void aProjectThatArrivesInFormulationReachesItsGateWithAMergedContributor() {
+        Stage stage = scene.stage(importAt("Formulación"));
+        scene.creation.council(stage, Vote.APPROVE);
+        String survivor = scene.money.organisation("FIRM").path("id").asString();
+        scene.money.post(
+                200, "/api/actors/" + survivor + "/merge", Map.of("other", firmId(stage), "grounds", "Son la misma."));
+
+        scene.creation.workOn(stage, "formulate-project", data -> data.path("contributions")
+                .forEach(it -> ((ObjectNode) it).put("contributor", firm)));
+
+        assertThat(scene.creation.waiting(stage)).contains("decide-gate");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Idea", "Ejecución"})
+    void annullingTheWorkbookLeavesNothing(String projectStage) {
+        JsonNode imported = importAt(projectStage);
+        Stage stage = scene.stage(imported);
+
+        JsonNode annulment =
+                scene.money.annul(200, "import", imported.path("import").asString());
+
+        assertThat(annulment.path("kept")).isEmpty();
+        assertThat(scene.get(stage, "").path("annulled").asBoolean()).isTrue();
+        assertThat(scene.differences()).isEmpty();
+    }
+
+    @Test
+    void aProjectStaysWithItsPledgesIfOneWasChanged() {
+        JsonNode imported = importAt("Ejecución");
+        scene.money.writeOff(200, pledge(scene.stage(imported)).path("id").asString(), 10);
+
+        JsonNode annulment =
+                scene.money.annul(200, "import", imported.path("import").asString());
+
+        assertThat(annulment.path("kept").findValuesAsString("type")).contains("project", "contribution");
+    }
+
+    @Test
+    void aStatementHasTheReleaseFromBeforeTheImport() {
+        Stage stage = scene.stage(importAt("Ejecución"));
+
+        JsonNode releases =
+                scene.money.get("/api/actors/" + firmId(stage) + "/statement").at("/projects/0/releases");
+
+        assertThat(releases)
+                .extracting(
+                        it -> it.path("gate").asString(), it -> it.path("day").asString(), it -> it.path("amount")
+                                .asInt())
+                .containsExactly(tuple("G2", start.toString(), 400));
+    }
+
+    private JsonNode importAt(String stage) {
+        boolean idea = stage.equals("Idea");
+        TestWorkbook workbook = scene.operating()
+                .sheet("Actores", "Nombre de la organización;Tipo de actor;Eslabón de la cadena;Tamaño;Municipio")
+                .row("Actores", firm, "Empresa", "Productos o servicios finales", "Mediana", "Neira")
+                .sheet(
+                        "Proyectos",
+                        "Proyecto;Etapa;Tipo;Intervención;Inicio;Fin;Presupuesto;Desembolsado;Fecha de aprobación;Aprobado por")
+                .row(
+                        "Proyectos",
+                        "Marca",
+                        stage,
+                        "Red de empresas",
+                        "Una a una",
+                        start,
+                        start.plusYears(2),
+                        1000,
+                        idea ? "" : 400,
+                        idea ? "" : start,
+                        idea ? "" : "Junta")
+                .sheet("Aportes", "Aportante;Origen;Valor;Fecha del compromiso;Proyecto")
+                .row("Aportes", firm, "Privado", 300, start, "Marca");
+        return TestWorkbook.confirm(scene.api, 201, scene.director, workbook.upload(scene.api, scene.director, ""));
+    }
+
+    private JsonNode pledge(Stage stage) {
+        return scene.get(stage, "/funding").at("/contributions/0");
+    }
+
+    private String firmId(Stage stage) {
+        return pledge(stage).at("/organisation/id").asString();
+    }
+}
