@@ -9,21 +9,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * A test oracle: generates random pledges, receipts and expenses, and computes their expected totals by the documented
+ * A test oracle: computes the totals of given or random pledges, receipts and expenses by the documented
  * rules. It shares no code with the finance module.
  */
-final class LedgerOracle {
+public final class LedgerOracle {
 
     /**
      * @param project its index, or -1 for operations
      * @param rescheduled the new due date, or null
      */
-    record Pledge(
+    public record Pledge(
             int funder,
             int project,
             String purpose,
@@ -39,7 +40,7 @@ final class LedgerOracle {
     }
 
     /** @param pledge null for a shared expense */
-    record Entry(Pledge pledge, int project, boolean receipt, LocalDate day, long amount) {
+    public record Entry(Pledge pledge, int project, boolean receipt, LocalDate day, long amount) {
 
         String currency() {
             return pledge == null ? "COP" : pledge.currency;
@@ -56,11 +57,26 @@ final class LedgerOracle {
     final List<Entry> entries = new ArrayList<>();
 
     private final LocalDate today;
+    private final IntPredicate ended;
     private final Map<Pledge, Long> shares = new HashMap<>();
+
+    /** @param ended whether the project with this index has ended; -1 stands for the initiative */
+    public LedgerOracle(List<Pledge> pledges, List<Entry> entries, IntPredicate ended, LocalDate today) {
+        this.today = today;
+        this.ended = ended;
+        this.pledges.addAll(pledges);
+        this.entries.addAll(entries);
+        entries.stream()
+                .mapToInt(Entry::project)
+                .filter(it -> it >= 0)
+                .distinct()
+                .forEach(this::divide);
+    }
 
     /** Few distinct days and amounts make ties likely. */
     LedgerOracle(Random random, LocalDate today) {
         this.today = today;
+        this.ended = project -> project == ENDED;
         Supplier<LocalDate> day = () -> today.minusDays(180L * random.nextInt(5));
         for (int funder = 0; funder < FUNDERS; funder++) {
             for (int project = -1; project < PROJECTS; project++) {
@@ -93,24 +109,24 @@ final class LedgerOracle {
         return entries.stream().filter(which).mapToLong(Entry::amount).sum();
     }
 
-    long received(Pledge pledge) {
+    public long received(Pledge pledge) {
         return sum(it -> it.pledge == pledge && it.receipt);
     }
 
-    long spent(Pledge pledge) {
+    public long spent(Pledge pledge) {
         return sum(it -> it.pledge == pledge && !it.receipt);
     }
 
-    long outstanding(Pledge pledge) {
-        return pledge.project == ENDED ? 0 : Math.max(0, pledge.amount - pledge.writtenOff - received(pledge));
+    public long outstanding(Pledge pledge) {
+        return ended.test(pledge.project) ? 0 : Math.max(0, pledge.amount - pledge.writtenOff - received(pledge));
     }
 
-    long balance(Pledge pledge) {
+    public long balance(Pledge pledge) {
         return received(pledge) - spent(pledge) - shares.getOrDefault(pledge, 0L);
     }
 
     /** The fields of an initiative's financial summary. A null year means all years. */
-    Map<String, Long> money(String currency, Integer year) {
+    public Map<String, Long> money(String currency, Integer year) {
         Predicate<Entry> within = it -> it.currency().equals(currency) && (year == null || it.day.getYear() == year);
         Map<String, Long> money = new HashMap<>(Map.of("pledged", 0L, "overdue", 0L, "projectFunds", 0L));
         money.put("received", sum(within.and(it -> it.project < 0 && it.receipt)));

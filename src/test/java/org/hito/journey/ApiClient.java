@@ -25,7 +25,7 @@ import tools.jackson.databind.json.JsonMapper;
 public class ApiClient {
 
     private static final String BOUNDARY = "----journey";
-    static final byte[] PDF = "%PDF-1.4\n1 0 obj<</Type/Catalog>>endobj\ntrailer<</Root 1 0 R>>\n%%EOF\n"
+    public static final byte[] PDF = "%PDF-1.4\n1 0 obj<</Type/Catalog>>endobj\ntrailer<</Root 1 0 R>>\n%%EOF\n"
             .getBytes(StandardCharsets.ISO_8859_1);
 
     private final HttpClient http = HttpClient.newHttpClient();

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.camunda.feel.FeelEngine;
 import org.hito.testing.TestClock;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
@@ -17,7 +18,18 @@ import tools.jackson.databind.node.ObjectNode;
  * Answers a form from its schema alone, as an outside client would: the first option of every choice, today, plausible texts
  * and numbers within the stated limits, initial data kept, read-only cells left out.
  */
-class SchemaFiller {
+public class SchemaFiller {
+
+    /** Overrides the answers that the schema suggests. */
+    public interface Choices {
+
+        /**
+         * @param list the path of the list that the field is in, or an empty text
+         * @return null for the initial value, or else the answer that the schema suggests
+         */
+        @Nullable
+        JsonNode of(JsonNode field, JsonNode initial, String list, int row);
+    }
 
     private static final String PLAUSIBLE = "Respuesta verosímil de quien conoce la región. ";
 
@@ -25,7 +37,7 @@ class SchemaFiller {
 
     private final JsonMapper json = JsonMapper.shared();
     private final Supplier<String> upload;
-    private final Map<String, JsonNode> told;
+    private final Choices choices;
     private final Clock clock;
 
     /** @param told fixed answers by key, such as {@code vote} */
@@ -35,30 +47,35 @@ class SchemaFiller {
 
     /** @param clock the application's clock, if it is set to another day */
     SchemaFiller(Supplier<String> upload, Map<String, JsonNode> told, Clock clock) {
+        this(upload, (field, initial, list, row) -> told.get(field.path("key").asString()), clock);
+    }
+
+    public SchemaFiller(Supplier<String> upload, Choices choices, Clock clock) {
         this.upload = upload;
-        this.told = told;
+        this.choices = choices;
         this.clock = clock;
     }
 
-    ObjectNode fill(JsonNode form) {
-        return level(form.path("schema").path("components"), form.path("data"));
+    public ObjectNode fill(JsonNode form) {
+        return level(form.path("schema").path("components"), form.path("data"), "", 0);
     }
 
-    private ObjectNode level(JsonNode components, JsonNode initial) {
+    private ObjectNode level(JsonNode components, JsonNode initial, String list, int row) {
         ObjectNode data = json.createObjectNode();
         Map<String, Object> seen = new HashMap<>();
-        answer(components, initial, data, seen);
+        answer(components, initial, data, seen, list, row);
         return data;
     }
 
-    private void answer(JsonNode components, JsonNode initial, ObjectNode data, Map<String, Object> seen) {
+    private void answer(
+            JsonNode components, JsonNode initial, ObjectNode data, Map<String, Object> seen, String list, int row) {
         for (JsonNode component : components) {
             String key = component.path("key").asString("");
             if (hidden(component, seen)) {
                 continue;
             }
             if (component.path("type").asString().equals("group")) {
-                answer(component.path("components"), initial, data, seen);
+                answer(component.path("components"), initial, data, seen, list, row);
             } else if (component.path("type").asString().equals("dynamiclist")) {
                 String path = component.path("path").asString();
                 data.set(path, rows(component, initial.path(path)));
@@ -68,7 +85,8 @@ class SchemaFiller {
                     seen.put(key, plain(given));
                     continue;
                 }
-                JsonNode value = told.containsKey(key) ? told.get(key) : present(given) ? given : invent(component);
+                JsonNode chosen = choices.of(component, given, list, row);
+                JsonNode value = chosen != null ? chosen : present(given) ? given : invent(component);
                 data.set(key, value);
                 seen.put(key, plain(value));
             }
@@ -77,9 +95,11 @@ class SchemaFiller {
 
     private ArrayNode rows(JsonNode list, JsonNode initial) {
         ArrayNode rows = json.createArrayNode();
-        int wanted = Math.max(list.path("defaultRepetitions").asInt(1), initial.size());
+        boolean fixedRows = initial.isArray() && !list.path("allowAddRemove").asBoolean(true);
+        int wanted = Math.max(fixedRows ? 0 : list.path("defaultRepetitions").asInt(1), initial.size());
         for (int i = 0; i < wanted; i++) {
-            rows.add(level(list.path("components"), initial.path(i)));
+            rows.add(level(
+                    list.path("components"), initial.path(i), list.path("path").asString(), i));
         }
         return rows;
     }

@@ -13,7 +13,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.util.FileSystemUtils;
 
 /** The database, data folder and in-memory state of a running application, to which it can be returned. */
-final class ApplicationSnapshot {
+public final class ApplicationSnapshot {
 
     /** Caches that are slow to fill and that no restore outdates. Their keys are languages, source texts or the engine's UUIDs. */
     private static final Set<String> PURE_CACHES = Set.of(
@@ -33,7 +33,7 @@ final class ApplicationSnapshot {
     private final Path savedData;
     private final BeanSnapshot beans;
 
-    ApplicationSnapshot(ApplicationContext context) throws SQLException, IOException {
+    public ApplicationSnapshot(ApplicationContext context) throws SQLException, IOException {
         pool = context.getBean(DataSource.class).unwrap(HikariDataSource.class);
         jobs = context.getBean(PausedJobs.class);
         data = Path.of(context.getEnvironment().getRequiredProperty("hito.data-dir"));
@@ -45,7 +45,7 @@ final class ApplicationSnapshot {
         replace(savedData, data);
     }
 
-    void restore() throws SQLException, IOException, InterruptedException {
+    public void restore() throws SQLException, IOException, InterruptedException {
         jobs.awaitIdle();
         pool.getHikariPoolMXBean().softEvictConnections();
         TestPostgres.recreate(pool.getJdbcUrl(), template);

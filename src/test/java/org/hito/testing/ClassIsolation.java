@@ -13,7 +13,7 @@ import org.springframework.test.context.TestContext;
 import org.springframework.test.context.TestExecutionListener;
 
 /** Returns a shared application to the state that it had after startup, before each test class. */
-class ClassIsolation implements TestExecutionListener {
+public class ClassIsolation implements TestExecutionListener {
 
     /** The build prints these, with the slowest classes. */
     private static final Path STARTS = Path.of("target", "test-contexts.log");
@@ -37,7 +37,7 @@ class ClassIsolation implements TestExecutionListener {
     }
 
     /** Does the same between two tests of a class. */
-    static void restore(ApplicationContext context) throws SQLException, IOException, InterruptedException {
+    public static void restore(ApplicationContext context) throws SQLException, IOException, InterruptedException {
         SNAPSHOTS.get(context).restore();
     }
 

@@ -44,12 +44,20 @@ public class PausedJobs {
 
     /** Runs one job, such as {@code BulkMigrationWorker.drain}, at short intervals until the caller cancels the result. */
     public Future<?> resume(String name) {
-        Runnable job = jobs.getScheduledTasks().stream()
+        return frequent.scheduleWithFixedDelay(job(name), RESUMED_DELAY);
+    }
+
+    /** Runs one job once, in this thread. */
+    public void run(String name) {
+        job(name).run();
+    }
+
+    private Runnable job(String name) {
+        return jobs.getScheduledTasks().stream()
                 .map(it -> it.getTask().getRunnable())
                 .filter(it -> it.toString().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("No scheduled job is named " + name));
-        return frequent.scheduleWithFixedDelay(job, RESUMED_DELAY);
     }
 
     @EventListener

@@ -6,9 +6,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import net.ttddyy.dsproxy.ExecutionInfo;
@@ -22,6 +24,8 @@ import org.springframework.boot.test.context.TestConfiguration;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.Ordered;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
  * Records the SQL statements that one thread runs. Use {@link #of} for direct calls and {@code MockMvc}, and {@link #HEADER} for
@@ -33,9 +37,12 @@ public class Statements {
     /** The server records the statements of a request with this header. Its value is a unique id for {@link #ofRequest}. */
     public static final String HEADER = "X-Test-Statements";
 
+    private static final Pattern WRITE = Pattern.compile("(?i)\\b(INSERT INTO|UPDATE \\S+( \\w+)? SET|DELETE FROM)\\b");
     private static final Map<String, CompletableFuture<List<Statement>>> REQUESTS = new ConcurrentHashMap<>();
 
     private static final ThreadLocal<@Nullable List<Statement>> HEARD = new ThreadLocal<>();
+
+    private static final ThreadLocal<@Nullable List<String>> COMMITTED = new ThreadLocal<>();
 
     /** @param values the bound parameters, so that equal statements are the same query */
     public record Statement(String sql, String values) {}
@@ -54,6 +61,18 @@ public class Statements {
             HEARD.remove();
         }
         return heard;
+    }
+
+    /** The statements of the work that have changed rows and were not rolled back. */
+    public static List<String> committedBy(Work work) throws Exception {
+        List<String> committed = new ArrayList<>();
+        COMMITTED.set(committed);
+        try {
+            work.run();
+        } finally {
+            COMMITTED.remove();
+        }
+        return committed;
     }
 
     /** Waits until the server has finished the request, which can be after the client has the response. */
@@ -123,7 +142,27 @@ public class Statements {
 
         @Override
         public void afterQuery(ExecutionInfo execution, List<QueryInfo> queries) {
-            // already recorded before the query
+            List<String> committed = COMMITTED.get();
+            if (committed != null && execution.isSuccess() && !Objects.equals(execution.getResult(), 0)) {
+                queries.stream()
+                        .map(QueryInfo::getQuery)
+                        .filter(WRITE.asPredicate())
+                        .forEach(sql -> afterCommit(() -> committed.add(sql)));
+            }
+        }
+
+        private static void afterCommit(Runnable action) {
+            if (!TransactionSynchronizationManager.isActualTransactionActive()
+                    || !TransactionSynchronizationManager.isSynchronizationActive()) {
+                action.run();
+                return;
+            }
+            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                @Override
+                public void afterCommit() {
+                    action.run();
+                }
+            });
         }
     }
 }

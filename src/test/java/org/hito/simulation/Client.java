@@ -1,0 +1,198 @@
+package org.hito.simulation;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.URI;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Pattern;
+import org.hito.identity.TokenScope;
+import org.hito.platform.MovableClock;
+import org.hito.testing.Answer;
+import org.hito.testing.As;
+import org.hito.testing.Statements;
+import org.hito.testing.TestClock;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationContext;
+import org.springframework.http.HttpMethod;
+import org.springframework.http.MediaType;
+import org.springframework.mock.web.MockHttpServletResponse;
+import org.springframework.mock.web.MockMultipartFile;
+import org.springframework.test.web.servlet.MockMvc;
+import org.springframework.test.web.servlet.MvcResult;
+import org.springframework.test.web.servlet.RequestBuilder;
+import org.springframework.test.web.servlet.request.AbstractMockHttpServletRequestBuilder;
+import org.springframework.test.web.servlet.request.MockMvcRequestBuilders;
+import org.springframework.test.web.servlet.request.RequestPostProcessor;
+import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.util.StringUtils;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Calls Hito in this process as the people of a simulated chamber, and keeps the log of their steps. It checks that no call ends in
+ * a server error, and that a refused call changes nothing.
+ */
+final class Client {
+
+    /** A refusal is logged, and a token remembers its last use. */
+    private static final Pattern WRITTEN_ON_REFUSAL =
+            Pattern.compile("(?i)(INTO|UPDATE|FROM) (audit_\\w+|access_token|sign_in_tries)\\b");
+
+    /** Every write has its own time, so that lists have the same order in a replay. */
+    private static final Duration TICK = Duration.ofSeconds(20);
+
+    private static final JsonMapper JSON = JsonMapper.shared();
+    private static final int LONGEST_LOGGED_INPUT = 600;
+
+    private final MockMvc mvc;
+    private final As as;
+    private final MovableClock clock;
+    private final TransactionTemplate transaction;
+    private final Coverage coverage;
+    private final List<String> log = new ArrayList<>();
+    private final Map<String, String> tokens = new HashMap<>();
+    private final Map<String, Reply> readSinceLastWrite = new HashMap<>();
+
+    Client(ApplicationContext hito, Coverage coverage) {
+        this.mvc = hito.getBean(MockMvc.class);
+        this.as = hito.getBean(As.class);
+        this.clock = hito.getBean(MovableClock.class);
+        this.transaction = hito.getBean(TransactionTemplate.class);
+        this.coverage = coverage;
+    }
+
+    /** @param path without {@code /api} */
+    Reply get(String person, String path) {
+        return readSinceLastWrite.computeIfAbsent(
+                person + " " + path, it -> call(person, MockMvcRequestBuilders.get("/api" + path)));
+    }
+
+    byte[] download(String person, String path) {
+        return Answer.bytes(mvc, 200, MockMvcRequestBuilders.get("/api" + path).with(token(person)));
+    }
+
+    Reply page(String person, String path) {
+        return reply(
+                perform(person, MockMvcRequestBuilders.get(URI.create(path)).with(as.visitor(person))));
+    }
+
+    /** Submits a form of a page, and rolls its effect back. Returns Hito's reason if it refuses. */
+    Optional<String> tryButton(String person, String action, Map<String, String> fields) {
+        var request = MockMvcRequestBuilders.post(URI.create(action)).with(as.visitor(person));
+        fields.forEach(request::param);
+        MvcResult result = transaction.execute(status -> {
+            status.setRollbackOnly();
+            return perform(person, request);
+        });
+        if (List.of(403, 404, 409).contains(result.getResponse().getStatus())) {
+            return Optional.of(String.valueOf(result.getResolvedException()));
+        }
+        return Optional.ofNullable(result.getFlashMap().get("notice"))
+                .filter(it -> "bad".equals(result.getFlashMap().get("noticeTone")))
+                .map(String::valueOf);
+    }
+
+    /**
+     * @param route the method and the path with its variables, such as {@code POST /rounds/{round}/recall}
+     * @param input a file, what to send as JSON, or null
+     * @param subject for the log
+     */
+    Reply write(String person, String route, String path, @Nullable Object input, String subject) {
+        clock.advance(TICK);
+        AtomicReference<Reply> response = new AtomicReference<>();
+        String sent =
+                input instanceof MockMultipartFile file ? file.getOriginalFilename() : JSON.writeValueAsString(input);
+        note(person + ": " + Coverage.summary(route) + " [" + subject + "] "
+                + StringUtils.truncate(sent, LONGEST_LOGGED_INPUT));
+        List<String> committed;
+        try {
+            committed = Statements.committedBy(() -> response.set(call(person, request(route, path, input))));
+        } catch (Exception e) {
+            throw new IllegalStateException(e);
+        }
+        Reply reply = response.get();
+        log.add(log.remove(log.size() - 1) + " -> " + reply.summary());
+        coverage.count(route, reply);
+        if (reply.succeeded()) {
+            forgetReads();
+            if (route.contains("/people/")) {
+                // Closing an account or changing its password revokes its tokens.
+                tokens.clear();
+            }
+        } else if (!Chamber.text(reply.body(), "/type").endsWith("-failed")) {
+            // A failed step stores an incident, which the next check reports with its cause.
+            assertThat(committed)
+                    .as("changes by a refused call")
+                    .noneMatch(WRITTEN_ON_REFUSAL.asPredicate().negate());
+        }
+        return reply;
+    }
+
+    /** The name under which requests are sent with a worker's token. */
+    String worker(String administrator) {
+        String name = "worker of " + administrator;
+        tokens.computeIfAbsent(name, it -> as.token(as.view(administrator).id(), TokenScope.WORKER));
+        return name;
+    }
+
+    void forgetReads() {
+        readSinceLastWrite.clear();
+    }
+
+    void note(String step) {
+        log.add(LocalDate.ofInstant(clock.instant(), TestClock.ZONE) + " " + step);
+    }
+
+    List<String> log() {
+        return log;
+    }
+
+    private static AbstractMockHttpServletRequestBuilder<?> request(String route, String path, @Nullable Object input) {
+        HttpMethod method = HttpMethod.valueOf(route.substring(0, route.indexOf(' ')));
+        if (input instanceof MockMultipartFile file) {
+            return MockMvcRequestBuilders.multipart(method, "/api" + path).file(file);
+        }
+        var request = MockMvcRequestBuilders.request(method, "/api" + path);
+        return input == null
+                ? request
+                : request.contentType(MediaType.APPLICATION_JSON).content(JSON.writeValueAsBytes(input));
+    }
+
+    private Reply call(String person, AbstractMockHttpServletRequestBuilder<?> request) {
+        return reply(perform(person, request.with(token(person))));
+    }
+
+    private RequestPostProcessor token(String person) {
+        return As.withToken(
+                tokens.computeIfAbsent(person, it -> as.token(as.view(it).id(), TokenScope.WRITE)));
+    }
+
+    private MvcResult perform(String person, RequestBuilder request) {
+        MvcResult result;
+        try {
+            result = mvc.perform(request).andReturn();
+        } catch (Exception e) {
+            throw new AssertionError("A request of " + person + " failed", e);
+        }
+        if (result.getResponse().getStatus() >= 500) {
+            throw new AssertionError(
+                    "Server error for " + person + " at " + result.getRequest().getRequestURI(),
+                    result.getResolvedException());
+        }
+        return result;
+    }
+
+    private static Reply reply(MvcResult result) {
+        MockHttpServletResponse response = result.getResponse();
+        String text = new String(response.getContentAsByteArray(), UTF_8);
+        boolean json = String.valueOf(response.getContentType()).contains("json") && !text.isEmpty();
+        return new Reply(response.getStatus(), json ? JSON.readTree(text) : JSON.missingNode(), text);
+    }
+}

@@ -1,0 +1,230 @@
+package org.hito.simulation;
+
+import static org.hito.simulation.Chamber.is;
+import static org.hito.simulation.Operation.delete;
+import static org.hito.simulation.Operation.post;
+import static org.hito.simulation.Operation.put;
+
+import java.time.LocalTime;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.hito.journey.ApiClient;
+import org.springframework.mock.web.MockMultipartFile;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** What people do before, during and after a council's session. */
+final class SessionOperations {
+
+    static final String PASSWORD = "una frase larga de prueba";
+
+    private static final String SESSION = "/sessions/{session}";
+    private static final String POINT = SESSION + "/items/{point}";
+    private static final String MINUTES = "/minutes/{minutes}";
+    private static final Predicate<JsonNode> CONVENED = is("/status", "CONVENED");
+    private static final Predicate<JsonNode> OPEN = is("/status", "OPEN");
+    private static final Predicate<JsonNode> WAITING = is("/status", "WAITING");
+
+    static final List<Operation> SESSIONS = List.of(
+            post("/sessions")
+                    .by(Who.OFFICER)
+                    .where("body", is("/retiredOn", ""))
+                    .when(it -> it.chamber.all("/sessions").stream().noneMatch(CONVENED.or(OPEN)))
+                    .with(SessionOperations::notice)
+                    .weight(4)
+                    .essential(),
+            // The only way to go on with an adjourned matter from which the chair is recused.
+            post("/sessions")
+                    .by(Who.ANY_SECRETARY)
+                    .where("round", is("/status", "HELD"))
+                    .when(it -> it.subject("round").isObject()
+                            && it.chamber.all("/sessions").stream().noneMatch(CONVENED.or(OPEN)))
+                    .with(SessionOperations::notice)
+                    .remedy(),
+            before("/move")
+                    .with(it -> Map.of(
+                            "date",
+                            it.chamber.day(it.chamber.between(5, 20)),
+                            "time",
+                            "08:00",
+                            "grounds",
+                            it.grounds())),
+            before("/cancel").when(it -> it.chamber.chance(30)).grounds().offeredAs("cancel"),
+            before("/agenda")
+                    .with(it -> Map.of(
+                            "points",
+                            it.subject("session")
+                                    .path("agenda")
+                                    .valueStream()
+                                    .map(point -> Map.of(
+                                            "number",
+                                            point.path("number"),
+                                            "minutes",
+                                            15,
+                                            "secret",
+                                            it.chamber.chance(20)))
+                                    .toList())),
+            before("/apologies").by(Who.MEMBER).with(it -> Map.of("comes", false, "grounds", it.grounds())),
+            before("/items/{point}/guests").with(it -> Map.of("name", it.chamber.unique("Invitada"))),
+            delete(SESSION + "/guests/{guest}")
+                    .by(Who.OFFICER)
+                    .where("session", CONVENED)
+                    .where("point", it -> !it.path("guests").isEmpty()),
+            before("/items/{point}/papers").with(it -> new MockMultipartFile("file", "anexo.pdf", null, ApiClient.PDF)),
+            delete(SESSION + "/papers/{paper}")
+                    .by(Who.OFFICER)
+                    .where("session", CONVENED)
+                    .when(SessionOperations::choosePaper),
+            delete("/bodies/{body}/agendas/{agenda}").by(Who.OFFICER),
+            onSession("/items", CONVENED.or(OPEN))
+                    .with(it -> Map.of(
+                            "title",
+                            it.chamber.unique("Alianza"),
+                            "text",
+                            "Se propone una alianza.",
+                            "grounds",
+                            it.grounds()))
+                    .weight(2),
+            onSession("/attendance", CONVENED.or(OPEN))
+                    .with(SessionOperations::attendance)
+                    .weight(4)
+                    .essential()
+                    .remedy(),
+            during("/agenda/approve").offeredAs("approve-agenda"),
+            during("/officers").with(it -> Map.of("secretary", it.chamber.pick(Who.withRole(it.chamber, "SECRETARY")))),
+            during("/remarks").by(Who.MEMBER).with(it -> Map.of("text", it.grounds())),
+            during("/items/{point}/open").where("point", WAITING).weight(5).essential(),
+            during("/items/{point}/leave-out")
+                    .where("point", WAITING)
+                    .with(it -> Map.of(
+                            "grounds", it.grounds(), "then", it.chamber.oneOf("WRITTEN_VOTE", "ANOTHER_SESSION"))),
+            during("/items/{point}/show-of-hands")
+                    .where("point", OPEN)
+                    .with(it -> Map.of("data", Map.of("everybody", "APPROVE")))
+                    .weight(2),
+            during("/items/{point}/objections")
+                    .by(Who.MEMBER)
+                    .where("point", it -> !it.path("hands").isEmpty())
+                    .with(it -> Map.of("text", it.grounds(), "grounds", it.grounds())),
+            consent(),
+            consent().then(post("/rounds/{round}/consent/objection").by("{voter/person}")),
+            during("/items/{point}/count").where("point", OPEN).weight(2).remedy(),
+            during("/close").with(it -> Map.of("data", Map.of())).weight(2));
+
+    static final List<Operation> OF_MINUTES = List.of(
+            post("/minutes/votes/{round}")
+                    .by(Who.OFFICER)
+                    .where("round", is("/status", "CLOSED").and(is("/inSession", "false")))
+                    .weight(2)
+                    .with(it -> Map.of("secretary", it.chamber.pick(Who.withRole(it.chamber, "SECRETARY")))),
+            draft("/points/{point}").when(SessionOperations::firstPoint).form("word-point?about={minutes}"),
+            draft("/points/{point}/place").when(SessionOperations::firstPoint).with(it -> Map.of("place", 2)),
+            draft("/sharing")
+                    .with(it -> Map.of("until", it.chamber.day(5)))
+                    .then(post(MINUTES + "/points/{point}/comments")
+                            .by("{seat/person}")
+                            .when(SessionOperations::firstPoint)
+                            .with(it -> Map.of("text", it.grounds()))),
+            draft("/formalities").with(it -> Map.of("type", "EXTRAORDINARY", "agendaApproved", true)),
+            draft("/attendance").with(it -> Map.of("seat", it.id("seat"), "mode", "REMOTE", "grounds", it.grounds())),
+            draft("/approve").by(Who.CHAIR).offeredAs("approve").weight(2),
+            put("/people/{person}/password")
+                    .by(Who.ADMIN)
+                    .where("minutes", is("/status", "APPROVED"))
+                    .when(SessionOperations::chooseSigner)
+                    .with(it -> Map.of("password", PASSWORD))
+                    .then(post(MINUTES + "/signatures")
+                            .by("{person/username}")
+                            .with(it -> Map.of("password", PASSWORD, "statement", "Firmo el acta")))
+                    .weight(2),
+            post(MINUTES + "/corrections")
+                    .by(Who.OFFICER)
+                    .where("minutes", is("/status", "SIGNED"))
+                    .with(it -> Map.of("text", it.grounds())));
+
+    private SessionOperations() {}
+
+    private static Operation onSession(String command, Predicate<JsonNode> state) {
+        return post(SESSION + command).by(Who.OFFICER).where("session", state);
+    }
+
+    private static Operation before(String command) {
+        return onSession(command, CONVENED);
+    }
+
+    private static Operation during(String command) {
+        return onSession(command, OPEN);
+    }
+
+    private static Operation consent() {
+        return post("/rounds/{round}/consent")
+                .by(Who.CHAIR)
+                .where("round", OPEN.and(is("/inSession", "true")))
+                .offeredAs("propose-consent");
+    }
+
+    private static Operation draft(String command) {
+        return post(MINUTES + command).by(Who.OFFICER).where("minutes", is("/status", "DRAFT"));
+    }
+
+    private static Object notice(Attempt attempt) {
+        Chamber chamber = attempt.chamber;
+        ObjectNode data = attempt.answers(
+                "/forms/convene-session?body={body}",
+                Map.of(
+                        "date",
+                        chamber.day(chamber.chance(50) ? 0 : 10),
+                        "time",
+                        LocalTime.now(chamber.clock).plusMinutes(20).toString().substring(0, 5),
+                        "keepAgenda",
+                        chamber.chance(30),
+                        "agendaName",
+                        chamber.unique("Orden del día")));
+        if (chamber.mistake(60)) {
+            data.putArray("others")
+                    .addObject()
+                    .put("title", chamber.unique("Estrategia"))
+                    .put("text", "Se propone una estrategia.");
+        }
+        return Map.of("data", data);
+    }
+
+    private static Object attendance(Attempt attempt) {
+        return Map.of("data", attempt.answers(SESSION + "/attendance", Map.of()));
+    }
+
+    private static boolean firstPoint(Attempt attempt) {
+        attempt.variable("point", "1");
+        return true;
+    }
+
+    private static boolean choosePaper(Attempt attempt) {
+        attempt.variable(
+                "paper",
+                attempt.chamber.pick(attempt.subject("session").findValuesAsString("href").stream()
+                        .filter(it -> it.contains("/papers/"))
+                        .map(it -> it.substring(it.lastIndexOf('/') + 1))
+                        .toList()));
+        return true;
+    }
+
+    private static boolean chooseSigner(Attempt attempt) {
+        String minutes = attempt.fill(MINUTES);
+        String signer = attempt.chamber.pick(Who.OFFICER.of(attempt).stream()
+                .filter(it -> attempt.chamber
+                        .client
+                        .get(it, minutes)
+                        .body()
+                        .path("may")
+                        .toString()
+                        .contains("sign"))
+                .toList());
+        attempt.on(
+                "person",
+                attempt.chamber.pick(attempt.chamber.all("/people").stream()
+                        .filter(is("/username", signer))
+                        .toList()));
+        return true;
+    }
+}
