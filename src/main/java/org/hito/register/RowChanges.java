@@ -36,7 +36,6 @@ import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.TaskForms;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -60,7 +59,6 @@ class RowChanges {
     private final TaskForms forms;
     private final AuditLog auditLog;
     private final History history;
-    private final TransactionTemplate transaction;
 
     RowChanges(
             RowStore store,
@@ -73,8 +71,7 @@ class RowChanges {
             People people,
             TaskForms forms,
             AuditLog auditLog,
-            History history,
-            TransactionTemplate transaction) {
+            History history) {
         this.store = store;
         this.removal = removal;
         this.amendments = amendments;
@@ -86,7 +83,6 @@ class RowChanges {
         this.forms = forms;
         this.auditLog = auditLog;
         this.history = history;
-        this.transaction = transaction;
     }
 
     /**
@@ -158,14 +154,6 @@ class RowChanges {
 
     void requireUnused(String name, Set<String> parts, StoredRow row) {
         removal.requireUnused(amendments.get(name).records().table(), parts, row);
-    }
-
-    /** Runs the work and rolls it back. */
-    void rehearse(Runnable work) {
-        transaction.executeWithoutResult(status -> {
-            status.setRollbackOnly();
-            work.run();
-        });
     }
 
     boolean isUsed(String name, Set<String> parts, UUID id) {

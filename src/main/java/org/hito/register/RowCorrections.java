@@ -1,6 +1,7 @@
 package org.hito.register;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -71,7 +72,8 @@ public final class RowCorrections implements Correctable<StoredRow> {
     private Rules rules = (stored, answers) -> List.of();
     private Consumer<StoredRow> lock = row -> {};
     private BiConsumer<StoredRow, ObjectNode> beforeSave = (row, columns) -> {};
-    private Optional<Consumer<StoredRow>> beforeAnnul = Optional.empty();
+    private Consumer<StoredRow> beforeAnnul = row -> {};
+    private Set<String> cleared = Set.of();
     private Consumer<StoredRow> keeper = row -> {};
     private Optional<CorrectionApproval> approval = Optional.empty();
     private Consumer<StoredRow> afterChange = row -> {};
@@ -198,13 +200,14 @@ public final class RowCorrections implements Correctable<StoredRow> {
         return this;
     }
 
-    /** May throw, or end what runs for the record, such as a process. */
-    public RowCorrections beforeAnnul(Consumer<StoredRow> hook) {
-        beforeAnnul = Optional.of(hook);
+    /** Ends what runs for the record, such as a process, and removes the references to it from these tables. */
+    public RowCorrections beforeAnnul(Consumer<StoredRow> hook, String... tables) {
+        beforeAnnul = hook;
+        cleared = Set.of(tables);
         return this;
     }
 
-    /** Throws {@link DependentRecords} if the record's own state prevents its annulment. The annulment page says so beforehand. */
+    /** The check throws if the record's own state prevents its annulment. The annulment page says so beforehand. */
     public RowCorrections keptBy(Consumer<StoredRow> check) {
         keeper = check;
         return this;
@@ -379,18 +382,12 @@ public final class RowCorrections implements Correctable<StoredRow> {
         return approvalToAnnul(row).map(it -> "annul.needs-council");
     }
 
-    /** A hook may remove what refers to the record, or refuse, so it is tried in a transaction that is rolled back. */
     @Override
     public void requireUnused(StoredRow row) {
         keeper.accept(row);
-        if (beforeAnnul.isEmpty() || approvalToAnnul(row).isPresent()) {
-            changes.get().requireUnused(name, parts, row);
-        } else {
-            changes.get().rehearse(() -> {
-                beforeAnnul.get().accept(row);
-                changes.get().requireUnused(name, parts, row);
-            });
-        }
+        Set<String> going = new HashSet<>(parts);
+        going.addAll(cleared);
+        changes.get().requireUnused(name, going, row);
     }
 
     @Override
@@ -433,7 +430,7 @@ public final class RowCorrections implements Correctable<StoredRow> {
     @Override
     public void annul(StoredRow row, String grounds) {
         keeper.accept(row);
-        beforeAnnul.ifPresent(it -> it.accept(row));
+        beforeAnnul.accept(row);
         announcement.announce(row, JsonNodeFactory.instance.objectNode(), grounds);
         changes.get().annul(name, parts, row, grounds);
         afterChange.accept(row);

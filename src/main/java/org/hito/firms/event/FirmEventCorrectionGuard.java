@@ -40,11 +40,14 @@ class FirmEventCorrectionGuard {
         }
     }
 
-    /** Ends the process, its tasks and the questions to firms. */
-    void end(StoredRow row) {
-        if (guests.expectsGuests(table.lock(row.id()))) {
+    void requireNobodyExpected(StoredRow row) {
+        if (guests.expectsGuests(table.find(row.id()).orElseThrow())) {
             throw StateConflict.harmless("problem.encounter-expected");
         }
+    }
+
+    /** Ends the process, its tasks and the questions to firms. */
+    void end(StoredRow row) {
         processes.sendMessage(FirmEventModel.ENDED, FirmEventModel.ID, row.id().toString(), Map.of());
         questions.ofFirmEvent(row.id());
     }

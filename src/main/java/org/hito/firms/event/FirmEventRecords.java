@@ -108,6 +108,7 @@ class FirmEventRecords implements RecordDeclaration {
                 .writableBy(row -> team.permission(row.initiative()))
                 .form("convene-encounter", "kind", "name", "purpose", "place", "agenda", "rules")
                 .beforeSave(corrections::requireSameForGuests)
+                .keptBy(corrections::requireNobodyExpected)
                 .beforeAnnul(corrections::end)
                 .parts(
                         "encounter_guest",

@@ -101,7 +101,7 @@ class NeedRecords implements RecordDeclaration {
                         events.publishEvent(new NeedWithdrawn(row.id()));
                     }
                 })
-                .beforeAnnul(row -> events.publishEvent(new NeedWithdrawn(row.id())))
+                .beforeAnnul(row -> events.publishEvent(new NeedWithdrawn(row.id())), "business_question")
                 .afterChange(dismissals::changed)
                 .parts("business_answer", "business_outcome");
     }

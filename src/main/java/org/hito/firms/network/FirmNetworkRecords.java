@@ -112,7 +112,7 @@ class FirmNetworkRecords implements RecordDeclaration {
                 .lockedBy(corrections::lock)
                 .form("record-network-event", "kind", "day", "words", "amount", "evidence")
                 .checkedBy(corrections::errors)
-                .beforeAnnul(corrections::undoRules)
+                .beforeAnnul(corrections::undoRules, "business_network_rules")
                 .parts("business_network_presence");
     }
 }

@@ -52,6 +52,6 @@ class ContinuityRecords implements RecordDeclaration {
                                 table.of(List.of(row.initiative())).stream()
                                         .anyMatch(it -> it.id().equals(row.id()) && !it.added()),
                                 () -> new StateConflict("problem.backing-derived")))
-                .beforeAnnul(row -> coming.cancelTask(row.id()));
+                .beforeAnnul(row -> coming.cancelTask(row.id()), "operation_coming_end");
     }
 }

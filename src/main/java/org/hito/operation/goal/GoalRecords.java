@@ -88,7 +88,7 @@ class GoalRecords implements RecordDeclaration {
                 .listedOn("/goals")
                 .with(it -> it.titledBy("it.code || ' · ' || it.title")
                         .lockedBy(row -> goals.lockList())
-                        .beforeAnnul(row -> goals.requireNeverLinked(row.id())));
+                        .keptBy(row -> goals.requireNeverLinked(row.id())));
     }
 
     private LiveTable linkTable() {
