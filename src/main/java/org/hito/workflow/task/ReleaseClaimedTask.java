@@ -15,9 +15,7 @@ import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
-import org.hito.initiative.TeamAccess;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
@@ -27,8 +25,7 @@ import org.springframework.http.HttpStatus;
 @CommandRoute(
         name = "release-task",
         summary = "Release a task that a colleague has claimed, with reasons; for the director",
-        page = "/claimed-tasks/{id}/release",
-        api = "POST /api/tasks/{id}/release",
+        page = "/tasks/{id}/release",
         status = HttpStatus.NO_CONTENT,
         errors = CommandRoute.Errors.ALL,
         notice = "task.release.done")
@@ -46,7 +43,6 @@ public class ReleaseClaimedTask
     private final TaskProjection projection;
     private final TaskNames names;
     private final Initiatives initiatives;
-    private final TeamAccess team;
     private final InAppNotifications inAppNotifications;
     private final AuditLog auditLog;
     private final CurrentUser currentUser;
@@ -57,7 +53,6 @@ public class ReleaseClaimedTask
             TaskProjection projection,
             TaskNames names,
             Initiatives initiatives,
-            TeamAccess team,
             InAppNotifications inAppNotifications,
             AuditLog auditLog,
             CurrentUser currentUser) {
@@ -66,7 +61,6 @@ public class ReleaseClaimedTask
         this.projection = projection;
         this.names = names;
         this.initiatives = initiatives;
-        this.team = team;
         this.inAppNotifications = inAppNotifications;
         this.auditLog = auditLog;
         this.currentUser = currentUser;
@@ -87,7 +81,7 @@ public class ReleaseClaimedTask
     public Claim find(Target target) {
         return table.all(List.of(target.text("id"))).stream()
                 .flatMap(task -> Stream.ofNullable(task.initiative()).map(it -> new Claim(task, initiatives.get(it))))
-                .filter(it -> team.readsConfidential(it.initiative()))
+                .filter(it -> permission(it).isGranted())
                 .findFirst()
                 .orElseThrow(() -> new NotFound("problem.task-not-found"));
     }
@@ -109,7 +103,7 @@ public class ReleaseClaimedTask
         return Permission.granted()
                 .unless(
                         !claim.initiative().directing().equals(currentUser.person()),
-                        () -> new NotAllowed("problem.only-director-releases"));
+                        () -> new NotFound("problem.task-not-found"));
     }
 
     @Override

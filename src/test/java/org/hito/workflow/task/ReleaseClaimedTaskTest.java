@@ -52,7 +52,7 @@ class ReleaseClaimedTaskTest {
                 .isEqualTo("release");
         assertThat(api.page(stage.director(), page)).contains(task + "/release");
         assertThat(api.page(absent, page)).doesNotContain(task + "/release");
-        api.call(403, scene.member(stage, "SECRETARY"), release, GROUNDS);
+        api.call(404, scene.member(stage, "SECRETARY"), release, GROUNDS);
         api.call(404, scene.registered().director(), release, GROUNDS);
         api.call(422, stage.director(), release, Map.of("grounds", " "));
 
