@@ -4,6 +4,7 @@ import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
 import org.hito.project.assessment.GateDecisions;
 import org.hito.project.register.GateDeciders;
+import org.hito.project.register.GateRule;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectModels;
 import org.hito.workflow.task.TaskOperations;
@@ -37,9 +38,10 @@ class CancellationRule {
     }
 
     GateDeciders.Decider decider(Project project) {
-        return routing.isForCouncil(project) || !hasReachedAGate(project)
+        GateDeciders.Decider usual = deciders.of(project);
+        return usual.rule() != GateRule.DIRECTOR && (routing.isForCouncil(project) || !hasReachedAGate(project))
                 ? deciders.director(project)
-                : deciders.of(project);
+                : usual;
     }
 
     /** An independent decider sees a project only from its first gate in Hito, which an imported one may not have reached. */
