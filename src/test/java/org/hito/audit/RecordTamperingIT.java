@@ -153,7 +153,7 @@ class RecordTamperingIT {
             project_flag | project | rule answer reason | answer IS NOT NULL
             project_assessment | assessment | finding at | number = (SELECT max(number) FROM project_assessment l WHERE l.project = t.project)
             project_contribution | project | contributor kind form amount description
-            project_decision | gate | gate outcome grounds released held_until item at decided_by rule number
+            project_decision | gate | gate outcome grounds released held_until item at decided_by rule number before_gate
             project_part | budget | purpose label amount released_at
             project_spending | spending | amount spent_on concept payee purpose evidence recorded_by recorded_at
             project_sheet | dossier | content sha256 number body | item IS NOT NULL

@@ -68,7 +68,7 @@ class GateSeparationOfDutiesTest extends ProjectJourney {
         String own = propose(Map.of());
         assertThat(project(own).path("may").valueStream())
                 .map(JsonNode::asString)
-                .containsExactly("decide-gate");
+                .containsExactly("decide-gate", "cancel");
         next(own, "decide-gate");
         String other = player.propose("professional", initiative, Map.of());
         next(other, "decide-gate");

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.camunda.bpm.engine.OptimisticLockingException;
+import org.camunda.bpm.engine.ProcessEngineException;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Seat;
 import org.hito.council.rule.Vote;
@@ -139,7 +140,7 @@ class ModelIncidentsIT extends ReleaseTestBase {
 
         incidents.report(
                 ModelIncidents.Origin.message(instance, "council.round-closed"),
-                ModelFailure.of(new IllegalStateException("No fifth phase")).orElseThrow());
+                ModelFailure.of(new ProcessEngineException("No fifth phase")).orElseThrow());
 
         assertThat(open(stage)).extracting(ModelIncident::detail).containsExactly("No fifth phase");
         creation.council(stage, Vote.APPROVE);

@@ -1,6 +1,7 @@
 package org.hito.workflow.region;
 
 import java.util.Collection;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -63,7 +64,8 @@ public final class RandomChange {
 
     /** @param release a number that the added forms and elements carry, so that each release has its own */
     RandomChange(String path, int release, Random random) {
-        this(path, release, random, List.of(Kind.values()));
+        // ModelPathAssertions cannot follow a path into a subprocess.
+        this(path, release, random, List.copyOf(EnumSet.complementOf(EnumSet.of(Kind.SUBPROCESS))));
     }
 
     private RandomChange(String path, int release, Random random, List<Kind> kinds) {
@@ -80,7 +82,7 @@ public final class RandomChange {
     }
 
     /**
-     * The files of one change that adds steps, as most changes by chambers do.  The check may reject it.
+     * The files of one change that adds steps, as most changes by chambers do. The check may reject it.
      *
      * @param path such as {@code creation/phase-strategy}
      */
