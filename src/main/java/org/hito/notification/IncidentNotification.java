@@ -61,7 +61,7 @@ class IncidentNotification implements NotificationKind {
     @Override
     @EventListener(ModelIncidents.Opened.class)
     public void remind() {
-        open().forEach(it -> outbox.put(this, it.key(), Map.of(), name() + " " + it.key()));
+        open().forEach(it -> outbox.putForEveryone(this, it.key(), Map.of(), name() + " " + it.key()));
     }
 
     @Override

@@ -18,7 +18,7 @@ public interface NotificationKind {
     int order();
 
     /**
-     * Called every minute for notifications that depend on a date rather than an event. Puts those that are due into the
+     * Called every minute, in a transaction, for notifications that depend on a date rather than an event. Puts those that are due into the
      * outbox, under a key that prevents duplicates.
      */
     default void remind() {}

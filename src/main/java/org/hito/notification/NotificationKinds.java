@@ -4,18 +4,27 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.notification.smtp.MailErrorText;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** The registry of all notification kind beans. */
 @Component
 class NotificationKinds {
 
+    private static final Logger LOG = LoggerFactory.getLogger(NotificationKinds.class);
+
     /** Resolved lazily, because the kinds depend on the outbox. */
     private final ObjectProvider<NotificationKind> kinds;
 
-    NotificationKinds(ObjectProvider<NotificationKind> kinds) {
+    private final TransactionTemplate transaction;
+
+    NotificationKinds(ObjectProvider<NotificationKind> kinds, TransactionTemplate transaction) {
         this.kinds = kinds;
+        this.transaction = transaction;
     }
 
     List<String> names() {
@@ -25,8 +34,15 @@ class NotificationKinds {
                 .toList();
     }
 
+    /** A kind that fails does not keep back the other reminders, or the daily mails. */
     void remind() {
-        kinds.forEach(NotificationKind::remind);
+        for (NotificationKind kind : kinds) {
+            try {
+                transaction.executeWithoutResult(status -> kind.remind());
+            } catch (RuntimeException e) {
+                LOG.error("The reminders of the kind {} failed: {}", kind.name(), MailErrorText.cause(e));
+            }
+        }
     }
 
     /** Empty if the event is no longer relevant or its kind no longer exists. */

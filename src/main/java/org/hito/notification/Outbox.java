@@ -60,9 +60,13 @@ public class Outbox {
 
     /** Like {@link #put}, but the person who caused the event is notified too. */
     void putForEveryone(NotificationKind kind, String subject, Map<String, String> facts) {
+        putForEveryone(kind, subject, facts, null);
+    }
+
+    void putForEveryone(NotificationKind kind, String subject, Map<String, String> facts, @Nullable String once) {
         if (somewhere && ready) {
             take(new PendingEvent(
-                    new OutboxEvent(UUID.randomUUID(), kind.name(), subject, facts, null, clock.instant()), null));
+                    new OutboxEvent(UUID.randomUUID(), kind.name(), subject, facts, null, clock.instant()), once));
         }
     }
 

@@ -19,7 +19,6 @@ import org.hito.platform.web.DateFormatter;
 import org.hito.workflow.task.LateTasks;
 import org.hito.workflow.task.LateTasks.Late;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
 
 /**
  * Reminds the assignee of an overdue task on the next working morning, and escalates if it stays overdue. Each mail is sent
@@ -86,7 +85,6 @@ class OverdueTaskNotification implements NotificationKind {
     }
 
     @Override
-    @Transactional
     public void remind() {
         Instant now = clock.instant();
         Instant begun = morning.last(now);

@@ -12,7 +12,6 @@ import org.hito.council.round.Round;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.WorkingDays;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
 
 /**
  * Reminds council members who have not voted that a vote closes soon. It is sent once per deadline, in the morning, the
@@ -64,7 +63,6 @@ class RoundClosingNotification implements NotificationKind {
 
     /** Running this again, or on another instance, creates no duplicates. */
     @Override
-    @Transactional
     public void remind() {
         Instant now = clock.instant();
         Instant morningOfToday = morning.last(now);

@@ -3,6 +3,7 @@ package org.hito.notification;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.UUID;
+import org.camunda.bpm.engine.ManagementService;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.workflow.engine.ModelFailure;
@@ -20,10 +21,13 @@ class IncidentMailTest {
     ModelIncidents incidents;
 
     @Autowired
-    IncidentNotification notification;
+    Mailbox mailbox;
 
     @Autowired
-    Mailbox mailbox;
+    MailJob job;
+
+    @Autowired
+    ManagementService management;
 
     @Test
     void anAdministratorGetsOneMailForEachIncident() {
@@ -34,11 +38,15 @@ class IncidentMailTest {
         incidents.reportTask(scene.open(stage).get(0).id(), ModelFailure.notShown("formulate-hypothesis"));
 
         assertThat(mailbox.of(administrator)).hasSize(1);
-        scene.inTransaction(() -> {
-            notification.remind();
-            return true;
-        });
+        job.runTimedWork();
         assertThat(mailbox.of(administrator)).singleElement().satisfies(it -> assertThat(it.plain())
                 .contains("Formular la hipótesis", scene.initiative(stage).name(), "/incidents"));
+
+        management.setJobRetries(management.createJobQuery().list().get(0).getId(), 0);
+        job.runTimedWork();
+
+        assertThat(mailbox.of(administrator))
+                .as("also for a job, which gets stuck without an event")
+                .hasSize(2);
     }
 }
