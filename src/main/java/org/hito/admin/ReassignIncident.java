@@ -7,8 +7,6 @@ import org.hito.command.InputCheck;
 import org.hito.command.None;
 import org.hito.form.FieldError;
 import org.hito.identity.People;
-import org.hito.identity.Role;
-import org.hito.platform.Permission;
 import org.hito.workflow.assignment.Assignees;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -23,24 +21,18 @@ import org.springframework.util.StringUtils;
         status = HttpStatus.NO_CONTENT,
         errors = CommandRoute.Errors.ALL,
         notice = "upkeep.incidents.reassigned")
-class ReassignIncident implements IncidentCommand<ReassignIncident.Reassignment> {
+class ReassignIncident extends IncidentCommand<ReassignIncident.Reassignment> {
 
     /** @param person a username */
     public record Reassignment(@Nullable String person, @Nullable String grounds) {}
 
     private final IncidentRepairs repairs;
-    private final People people;
     private final Assignees assignees;
 
     ReassignIncident(IncidentRepairs repairs, People people, Assignees assignees) {
+        super(people);
         this.repairs = repairs;
-        this.people = people;
         this.assignees = assignees;
-    }
-
-    @Override
-    public Permission permission(String incident) {
-        return people.permission(Role.ADMINISTRATOR);
     }
 
     @Override

@@ -6,8 +6,6 @@ import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.command.ReasonRequest;
 import org.hito.identity.People;
-import org.hito.identity.Role;
-import org.hito.platform.Permission;
 import org.springframework.http.HttpStatus;
 
 /** An administrator closes a task that is open twice. The process goes on in the other one. */
@@ -20,19 +18,13 @@ import org.springframework.http.HttpStatus;
         errors = CommandRoute.Errors.ALL,
         notice = "upkeep.incidents.removed")
 @Irreversible("confirm.remove-duplicate-step")
-class RemoveDuplicateStep implements IncidentCommand<ReasonRequest> {
+class RemoveDuplicateStep extends IncidentCommand<ReasonRequest> {
 
     private final IncidentRepairs repairs;
-    private final People people;
 
     RemoveDuplicateStep(IncidentRepairs repairs, People people) {
+        super(people);
         this.repairs = repairs;
-        this.people = people;
-    }
-
-    @Override
-    public Permission permission(String incident) {
-        return people.permission(Role.ADMINISTRATOR);
     }
 
     @Override

@@ -5,8 +5,6 @@ import org.hito.command.InputCheck;
 import org.hito.command.None;
 import org.hito.command.ReasonRequest;
 import org.hito.identity.People;
-import org.hito.identity.Role;
-import org.hito.platform.Permission;
 import org.springframework.http.HttpStatus;
 
 /** An administrator retries a failed process step. */
@@ -19,19 +17,13 @@ import org.springframework.http.HttpStatus;
         status = HttpStatus.NO_CONTENT,
         errors = CommandRoute.Errors.ALL,
         notice = "upkeep.incidents.retried")
-class RetryIncident implements IncidentCommand<ReasonRequest> {
+class RetryIncident extends IncidentCommand<ReasonRequest> {
 
     private final IncidentRepairs repairs;
-    private final People people;
 
     RetryIncident(IncidentRepairs repairs, People people) {
+        super(people);
         this.repairs = repairs;
-        this.people = people;
-    }
-
-    @Override
-    public Permission permission(String incident) {
-        return people.permission(Role.ADMINISTRATOR);
     }
 
     @Override

@@ -5,8 +5,6 @@ import org.hito.command.InputCheck;
 import org.hito.command.None;
 import org.hito.command.ReasonRequest;
 import org.hito.identity.People;
-import org.hito.identity.Role;
-import org.hito.platform.Permission;
 import org.springframework.http.HttpStatus;
 
 /** An administrator skips a failed process step. The council is shown that the step was waived. */
@@ -18,19 +16,13 @@ import org.springframework.http.HttpStatus;
         status = HttpStatus.NO_CONTENT,
         errors = CommandRoute.Errors.ALL,
         notice = "upkeep.incidents.skipped")
-class SkipIncident implements IncidentCommand<ReasonRequest> {
+class SkipIncident extends IncidentCommand<ReasonRequest> {
 
     private final IncidentRepairs repairs;
-    private final People people;
 
     SkipIncident(IncidentRepairs repairs, People people) {
+        super(people);
         this.repairs = repairs;
-        this.people = people;
-    }
-
-    @Override
-    public Permission permission(String incident) {
-        return people.permission(Role.ADMINISTRATOR);
     }
 
     @Override
