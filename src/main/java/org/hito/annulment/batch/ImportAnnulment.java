@@ -1,7 +1,6 @@
 package org.hito.annulment.batch;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -28,9 +27,8 @@ public class ImportAnnulment implements Annullable<ImportBatch> {
 
     private final ImportBatches batches;
     private final ObjectProvider<ImportKind> kinds;
-    private final ObjectProvider<ImportReversal> reversals;
+    private final ImportItemReverser reverser;
     private final ObjectProvider<ImportApproval> approvals;
-    private final ImportedRecordAnnuller unchanged;
     private final AnnullableRecordLoader records;
     private final Annulments annulments;
     private final DateFormatter dateFormatter;
@@ -39,18 +37,16 @@ public class ImportAnnulment implements Annullable<ImportBatch> {
     ImportAnnulment(
             ImportBatches batches,
             ObjectProvider<ImportKind> kinds,
-            ObjectProvider<ImportReversal> reversals,
+            ImportItemReverser reverser,
             ObjectProvider<ImportApproval> approvals,
-            ImportedRecordAnnuller unchanged,
             AnnullableRecordLoader records,
             Annulments annulments,
             DateFormatter dateFormatter,
             MessageSource texts) {
         this.batches = batches;
         this.kinds = kinds;
-        this.reversals = reversals;
+        this.reverser = reverser;
         this.approvals = approvals;
-        this.unchanged = unchanged;
         this.records = records;
         this.annulments = annulments;
         this.dateFormatter = dateFormatter;
@@ -105,7 +101,7 @@ public class ImportAnnulment implements Annullable<ImportBatch> {
     @Override
     public Optional<String> warning(ImportBatch batch) {
         return approval(batch).map(it -> "import.needs-council").or(() -> batches.counts(batch.id()).stream()
-                .flatMap(it -> reversal(it.type()).flatMap(ImportReversal::warning).stream())
+                .flatMap(it -> reverser.reversal(it.type()).flatMap(ImportReversal::warning).stream())
                 .findFirst());
     }
 
@@ -123,16 +119,7 @@ public class ImportAnnulment implements Annullable<ImportBatch> {
 
         List<ImportItem> items = batches.lastFirst(batch.id());
 
-        int from = 0;
-        while (from < items.size()) {
-            String type = items.get(from).type();
-            int to = from;
-            while (to < items.size() && items.get(to).type().equals(type)) {
-                to++;
-            }
-            reverse(batch, type, items.subList(from, to), grounds);
-            from = to;
-        }
+        batches.keep(batch.id(), reverser.reverse(items, grounds));
         batches.forgetReplacedValues(batch.id());
         List<ImportBatches.Count> counts = batches.counts(batch.id());
         int kept = Math.toIntExact(
@@ -146,14 +133,6 @@ public class ImportAnnulment implements Annullable<ImportBatch> {
                 .map(ImportBatches.Count::type)
                 .collect(Collectors.toSet());
         approvals.forEach(it -> it.annulled(batch, grounds, keptTypes));
-    }
-
-    private void reverse(ImportBatch batch, String type, List<ImportItem> items, String grounds) {
-        Map<UUID, KeptReason> kept =
-                reversal(type).map(it -> it.reverse(items, grounds)).orElseGet(() -> unchanged.annul(items, grounds));
-        if (!kept.isEmpty()) {
-            batches.keep(batch.id(), type, kept);
-        }
     }
 
     @Override
@@ -173,12 +152,8 @@ public class ImportAnnulment implements Annullable<ImportBatch> {
     }
 
     private Optional<ImportReversal.Link> link(String type, UUID id) {
-        return reversal(type).flatMap(it -> it.link(id)).or(() -> records.find(type, id)
+        return reverser.reversal(type).flatMap(it -> it.link(id)).or(() -> records.find(type, id)
                 .map(it -> new ImportReversal.Link(it.title(), it.page())));
-    }
-
-    private Optional<ImportReversal> reversal(String type) {
-        return reversals.stream().filter(it -> it.type().equals(type)).findFirst();
     }
 
     private ImportKind kind(ImportBatch batch) {

@@ -2,7 +2,6 @@ package org.hito.annulment.batch;
 
 import java.sql.Timestamp;
 import java.time.Clock;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -130,34 +129,17 @@ public class ImportBatches {
                 .list();
     }
 
-    void keep(UUID batch, String type, Map<UUID, KeptReason> kept) {
-        List<UUID> records = List.copyOf(kept.keySet());
+    void keep(UUID batch, Map<ImportItem, KeptReason> kept) {
+        List<ImportItem> items = List.copyOf(kept.keySet());
         jdbc.sql(
                         """
-                        UPDATE import_item it SET kept = sent.reason FROM unnest(?::uuid[], ?::text[]) sent (record, reason)
-                        WHERE it.batch = ? AND it.type = ? AND it.record = sent.record
+                        UPDATE import_item it SET kept = sent.reason FROM unnest(?::text[], ?::uuid[], ?::text[]) sent (type, record, reason)
+                        WHERE it.batch = ? AND it.type = sent.type AND it.record = sent.record
                         """)
-                .param(records.toArray(UUID[]::new))
-                .param(records.stream().map(it -> String.valueOf(kept.get(it))).toArray(String[]::new))
-                .params(batch, type)
-                .update();
-    }
-
-    /** Those of the records that the owner's import has created, and that a rule has kept during its annulment. */
-    List<ImportItem> refusedBeside(UUID owner, Collection<UUID> records) {
-        return jdbc.sql(
-                        """
-SELECT it.type, it.record, it.replaced FROM import_item it JOIN import_item own ON own.batch = it.batch
-WHERE own.record = ? AND it.record = ANY (?) AND it.kept = ? ORDER BY it.position DESC
-""")
-                .params(owner, records.toArray(UUID[]::new), KeptReason.REFUSED.name())
-                .query(Rows.of(ImportItem.class))
-                .list();
-    }
-
-    void unkeep(ImportItem item) {
-        jdbc.sql("UPDATE import_item SET kept = NULL WHERE type = ? AND record = ?")
-                .params(item.type(), item.record())
+                .param(items.stream().map(ImportItem::type).toArray(String[]::new))
+                .param(items.stream().map(ImportItem::record).toArray(UUID[]::new))
+                .param(items.stream().map(it -> String.valueOf(kept.get(it))).toArray(String[]::new))
+                .param(batch)
                 .update();
     }
 

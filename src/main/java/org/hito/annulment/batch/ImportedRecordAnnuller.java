@@ -1,6 +1,5 @@
 package org.hito.annulment.batch;
 
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,19 +25,13 @@ public class ImportedRecordAnnuller {
     private final Annulments annulments;
     private final History history;
     private final Savepoints savepoints;
-    private final ImportBatches batches;
 
     ImportedRecordAnnuller(
-            AnnullableRecordLoader records,
-            Annulments annulments,
-            History history,
-            Savepoints savepoints,
-            ImportBatches batches) {
+            AnnullableRecordLoader records, Annulments annulments, History history, Savepoints savepoints) {
         this.records = records;
         this.annulments = annulments;
         this.history = history;
         this.savepoints = savepoints;
-        this.batches = batches;
     }
 
     /** See {@link ImportReversal#reverse}. */
@@ -53,13 +46,8 @@ public class ImportedRecordAnnuller {
         return kept;
     }
 
-    /** Tries again to annul those of the records that a rule has kept, if the import that is being annulled brought them with this owner. */
-    public void annulKept(UUID owner, Collection<UUID> records, String grounds) {
-        for (ImportItem item : batches.refusedBeside(owner, records)) {
-            if (annul(item, record -> record.annul(grounds)).isEmpty()) {
-                batches.unkeep(item);
-            }
-        }
+    boolean isAnnulled(ImportItem item) {
+        return annulments.find(item.type(), item.record()).isPresent();
     }
 
     private Optional<KeptReason> annul(ImportItem item, Consumer<AnnullableRecord> annulment) {

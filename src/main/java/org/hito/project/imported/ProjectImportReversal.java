@@ -1,13 +1,14 @@
 package org.hito.project.imported;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import org.hito.annulment.batch.CompoundImportReversal;
 import org.hito.annulment.batch.ImportItem;
-import org.hito.annulment.batch.ImportReversal;
-import org.hito.annulment.batch.ImportedRecordAnnuller;
 import org.hito.annulment.batch.KeptReason;
 import org.hito.audit.Amendable;
 import org.hito.audit.AuditLog;
@@ -15,10 +16,7 @@ import org.hito.audit.ChangeLog;
 import org.hito.audit.History;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.Contributions;
-import org.hito.platform.NotFound;
-import org.hito.platform.ProblemException;
-import org.hito.platform.Savepoints;
-import org.hito.platform.StateConflict;
+import org.hito.finance.ledger.LedgerEntries;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAuditWriter;
 import org.hito.project.register.ProjectRemoval;
@@ -32,37 +30,34 @@ import org.springframework.stereotype.Component;
  * views.
  */
 @Component
-class ProjectImportReversal implements ImportReversal {
+class ProjectImportReversal implements CompoundImportReversal {
 
     private final Projects projects;
     private final RowRemoval removal;
-    private final Savepoints savepoints;
     private final AuditLog auditLog;
     private final ProjectRemoval preparation;
-    private final ImportedRecordAnnuller unchanged;
     private final Contributions contributions;
     private final FormEntries entries;
     private final History history;
+    private final LedgerEntries ledger;
 
     ProjectImportReversal(
             Projects projects,
             RowRemoval removal,
-            Savepoints savepoints,
             AuditLog auditLog,
             ProjectRemoval preparation,
-            ImportedRecordAnnuller unchanged,
             Contributions contributions,
             FormEntries entries,
-            History history) {
+            History history,
+            LedgerEntries ledger) {
         this.projects = projects;
         this.removal = removal;
-        this.savepoints = savepoints;
         this.auditLog = auditLog;
         this.preparation = preparation;
-        this.unchanged = unchanged;
         this.contributions = contributions;
         this.entries = entries;
         this.history = history;
+        this.ledger = ledger;
     }
 
     @Override
@@ -71,23 +66,45 @@ class ProjectImportReversal implements ImportReversal {
     }
 
     @Override
+    public Set<UUID> parts(UUID project) {
+        List<UUID> pledges =
+                contributions.ofProject(project).stream().map(Contribution::id).toList();
+        Set<UUID> parts = new HashSet<>(pledges);
+        ledger.of(pledges, List.of(project)).forEach(it -> parts.add(it.id()));
+        return parts;
+    }
+
+    /** A running project keeps its only pledge from a firm, so that pledge can go only once the project has ended. */
+    @Override
+    public void releaseParts(UUID project) {
+        if (exists(project)) {
+            projects.change(project, it -> {
+                it.kill(it.proposedAt());
+                return it;
+            });
+        }
+    }
+
+    @Override
     public Map<UUID, KeptReason> reverse(List<ImportItem> items, String grounds) {
         Map<UUID, KeptReason> kept = new HashMap<>();
-        for (ImportItem item : items) {
-            try {
-                Project project = projects.locked(item.record());
-                if (wasCorrected(project)) {
-                    kept.put(item.record(), KeptReason.CHANGED);
-                } else {
-                    savepoints.run(() -> remove(project, grounds));
-                }
-            } catch (NotFound annulledAlready) {
-                // Somebody has annulled it on its own.
-            } catch (ProblemException used) {
-                kept.put(item.record(), KeptReason.USED);
-            }
-        }
+        items.stream()
+                .map(ImportItem::record)
+                .filter(this::exists)
+                .map(projects::locked)
+                .forEach(project -> {
+                    if (wasCorrected(project)) {
+                        kept.put(project.id(), KeptReason.CHANGED);
+                    } else if (!remove(project, grounds)) {
+                        kept.put(project.id(), KeptReason.USED);
+                    }
+                });
         return kept;
+    }
+
+    /** False if somebody has annulled it on its own. */
+    private boolean exists(UUID project) {
+        return link(project).isPresent();
     }
 
     private boolean wasCorrected(Project project) {
@@ -98,23 +115,16 @@ class ProjectImportReversal implements ImportReversal {
                 .isEmpty();
     }
 
-    private Project remove(Project project, String grounds) {
+    private boolean remove(Project project, String grounds) {
         UUID id = project.id();
-        // A running project keeps its only pledge from a firm, so that pledge can go only once the project has ended.
-        projects.change(id, it -> {
-            it.kill(it.proposedAt());
-            return it;
-        });
-        unchanged.annulKept(
-                id, contributions.ofProject(id).stream().map(Contribution::id).toList(), grounds);
         preparation.prepare(id, grounds);
         if (!entries.about(id.toString()).isEmpty() || !removal.removeIfUnused("project", ProjectRemoval.PARTS, id)) {
-            throw new StateConflict("KeptReason.USED");
+            return false;
         }
         auditLog.record(ProjectAuditWriter.of(project, ProjectAuditWriter.REMOVED)
                 .with(Amendable.RECORD, id.toString())
                 .with("grounds", grounds));
-        return project;
+        return true;
     }
 
     @Override
