@@ -87,7 +87,7 @@ public class BackingPreparations {
     /** Records the preparation that was entered in the backing's task. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void prepareFromTask(UUID id, String how) {
-        store(coming.backingOfTask(id), how);
+        coming.backingOfTask(id).ifPresent(it -> store(it, how));
         coming.taskCompleted(id);
     }
 

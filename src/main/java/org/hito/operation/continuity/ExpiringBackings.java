@@ -3,6 +3,7 @@ package org.hito.operation.continuity;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -75,12 +76,15 @@ public class ExpiringBackings {
         }
     }
 
-    /** The backing that an open task is about. */
-    public Backing backingOfTask(UUID id) {
+    public UUID initiativeOfTask(UUID id) {
+        return table.initiative(id);
+    }
+
+    /** Empty if a derived backing has ended or changed, and the hourly job has not cancelled its task yet. */
+    public Optional<Backing> backingOfTask(UUID id) {
         return backings.of(List.of(initiatives.get(table.initiative(id)))).stream()
                 .filter(it -> it.id().equals(id))
-                .findFirst()
-                .orElseThrow();
+                .findFirst();
     }
 
     /** The backings' names by id, for lists of open and completed tasks. Cancelled tasks have no stored name. */

@@ -104,11 +104,13 @@ public class AdvisersDraft {
         for (Design.Seat seat : design.advisers(id)) {
             UUID firm = known.named(seat.firm()).orElse(null);
             if (firm == null || free.contains(firm)) {
+                // Firms that were merged since phase III get one seat, and nobody is proposed without a firm.
+                boolean seated = firm != null && firmsLeft.remove(firm);
                 places.add(new Place(
                         seat.firm() + " · " + seat.holder(),
                         seat.holder(),
-                        firm != null && firmsLeft.remove(firm) ? firm : null,
-                        firm == null ? null : byName.remove(FirmsOfCluster.plain(seat.holder())),
+                        seated ? firm : null,
+                        seated ? byName.remove(FirmsOfCluster.plain(seat.holder())) : null,
                         post(seat.post())));
             }
         }

@@ -117,6 +117,27 @@ class BackingPreparationsTest {
     }
 
     @Test
+    void aTaskCanBeCompletedAfterItsGovernmentHasEnded() {
+        Before council = scene.council(3);
+        Backing government = scene.as(council.director(), () -> ends.lines(council.initiative()))
+                .get(0)
+                .backing();
+        clock.moveTo(calendar.endOf(government.ends().minusDays(1)));
+        coming.openDueTasks();
+        String task = waiting(council.director(), government).get(0).id();
+        clock.advance(Duration.ofDays(3));
+
+        scene.run(
+                council.director(),
+                () -> complete.execute(
+                        task, JsonNodeFactory.instance.objectNode().put("prepared", "Ya hubo empalme")));
+
+        assertThat(scene.as(council.director(), () -> tasks.page(council.initiative(), MyTasks.Scope.BOTH, null, 50)
+                        .items()))
+                .noneMatch(it -> it.id().equals(task));
+    }
+
+    @Test
     void phaseOnePoliciesAndLocalGovernmentsAreListedAutomatically() {
         Before council = scene.council(3);
         int year = calendar.today().getYear() + 3;

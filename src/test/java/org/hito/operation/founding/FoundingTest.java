@@ -23,6 +23,8 @@ import org.hito.form.FormInvalid;
 import org.hito.identity.PeopleRegister;
 import org.hito.initiative.DirectorHandover;
 import org.hito.initiative.Phase;
+import org.hito.organisation.merge.MergeOrganisations;
+import org.hito.organisation.merge.MergeRequest;
 import org.hito.organisation.register.ActorKind;
 import org.hito.platform.StateConflict;
 import org.hito.testing.Community;
@@ -220,6 +222,35 @@ class FoundingTest {
 
         assertThat(scene.waiting(stage)).contains("name-advisers");
         assertThat(awaited(administrator)).noneMatch(it -> it.args().containsValue(holder));
+    }
+
+    @Test
+    void proposedAdvisersAreAcceptedAfterTwoOfTheirFirmsWereMerged() {
+        String holder = "Berta Repetida";
+        scene.as(
+                scene.person("administrator-" + UUID.randomUUID(), "ADMINISTRATOR"),
+                () -> people.add(new PeopleRegister.NewPerson("berta", holder, null, Set.of())));
+        Stage stage = formalised((designed, data) -> {
+            List.of("Taller Berta", "Hilos del Sur")
+                    .forEach(it -> community.takesPart(designed.initiative(), it, ActorKind.FIRM));
+            first(data, "advisorySeats").put("firm", "Taller Berta");
+            ((ObjectNode) data.at("/advisorySeats/1"))
+                    .put("firm", "Hilos del Sur")
+                    .put("holder", holder);
+        });
+        List<AdvisersDraft.Place> places = draft.of(stage.initiative()).places();
+        scene.as(
+                stage.director(),
+                () -> commands.run(
+                        MergeOrganisations.class,
+                        Target.of(places.get(0).firm()),
+                        new MergeRequest(places.get(1).firm().toString(), null, null, "Son la misma", null)));
+
+        does(stage, "name-advisers", data -> assertThat(
+                        second(data).path("holder").asString())
+                .isEqualTo("LATER"));
+
+        assertThat(scene.waiting(stage)).doesNotContain("name-advisers");
     }
 
     private List<PendingAction> awaited(UUID person) {

@@ -5,7 +5,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.hito.operation.continuity.Backing;
 import org.hito.operation.continuity.ExpiringBackings;
 import org.hito.platform.CommunityCalendar;
 import org.hito.workflow.task.TaskScope;
@@ -35,9 +34,13 @@ class ExpiringBackingTasks implements TaskScopes, TaskSubjects {
 
     @Override
     public TaskScope scope(String process, String businessKey) {
-        Backing backing = ends.backingOfTask(UUID.fromString(businessKey));
+        UUID id = UUID.fromString(businessKey);
+        UUID initiative = ends.initiativeOfTask(id);
         return new TaskScope(
-                backing.initiative(), null, calendar.endOf(backing.ends()), Map.of("director", backing.initiative()));
+                initiative,
+                null,
+                ends.backingOfTask(id).map(it -> calendar.endOf(it.ends())).orElse(null),
+                Map.of("director", initiative));
     }
 
     @Override
