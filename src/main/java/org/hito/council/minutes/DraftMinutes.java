@@ -2,6 +2,7 @@ package org.hito.council.minutes;
 
 import java.time.Clock;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -124,7 +125,7 @@ class DraftMinutes {
                 .write(number);
     }
 
-    /** Returns the person who presided or, if nobody did, the holder of the chair. */
+    /** Returns the person who presided or, if nobody did, the holder of the chair, or else the first member. */
     private UUID presided(Session session) {
         return session.seats().stream()
                 .filter(it -> it.position() == Position.CHAIR)
@@ -132,9 +133,10 @@ class DraftMinutes {
                 .filter(Objects::nonNull)
                 .findFirst()
                 .or(() -> bodies.seats(session.body()).stream()
-                        .filter(it -> it.position() == Position.CHAIR)
+                        .sorted(Comparator.comparing(it -> it.position() != Position.CHAIR))
                         .map(Seat::holder)
                         .filter(Objects::nonNull)
+                        .filter(it -> !it.equals(session.secretarySigner()))
                         .findFirst())
                 .orElseThrow(() -> new StateConflict("problem.minutes-without-chair"));
     }

@@ -229,6 +229,23 @@ class AdvisorySessionTest {
         assertThat(records.compare()).noneMatch(it -> it.stream().equals("body:" + council));
     }
 
+    @Test
+    void aSessionThatNobodyAttendedCanBeClosed() {
+        String session = client.convened(director, council);
+        clock.moveTo(client.planned(session, director));
+        client.ok(director, post(session + "/attendance"), client.attendance(3));
+
+        client.ok(director, post(session + "/close"), null);
+
+        String minutes = "/api/minutes/"
+                + read(director, "/api/minutes?body=" + council)
+                        .at("/items/0/id")
+                        .asString();
+        assertThat(advisers)
+                .filteredOn(it -> read(it, minutes).path("may").toString().contains("approve"))
+                .hasSize(1);
+    }
+
     /** Only the second adviser attends, and only the first point is reached. Returns the id of the minutes. */
     private String hold(String session) {
         clock.moveTo(client.planned(session, director));
