@@ -6,6 +6,7 @@ import java.util.UUID;
 import org.hito.audit.ChangeLog;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
+import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,8 +51,13 @@ public interface Annullable<R> {
         return Permission.granted();
     }
 
-    /** Throws {@link DependentRecords} if other records are known to prevent the annulment. Its page says so beforehand. */
-    default void requireUnused(R record) {}
+    /** Throws {@link DependentRecords} or {@link StateConflict} if the annulment would be refused. It changes nothing. */
+    default void requireAnnullable(R record) {}
+
+    /** The same check for the record's own page. Override it if naming the dependent records takes many queries. */
+    default void requireAnnullableBriefly(R record) {
+        requireAnnullable(record);
+    }
 
     /** Asks the council if the annulment needs its approval, and returns the item. {@link #annul} is then not called. */
     default Optional<UUID> askCouncil(R record, String grounds) {

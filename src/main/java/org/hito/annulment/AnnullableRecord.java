@@ -4,6 +4,8 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.audit.ChangeLog;
 import org.hito.platform.Permission;
+import org.hito.platform.ProblemException;
+import org.hito.platform.StateConflict;
 
 /**
  * Wraps a record of any type together with its {@link Annullable}, so that callers can show or annul it without knowing its
@@ -22,8 +24,12 @@ public final class AnnullableRecord {
             return action.on(type, record);
         }
 
-        void requireUnused() {
-            type.requireUnused(record);
+        void requireAnnullable() {
+            type.requireAnnullable(record);
+        }
+
+        void requireAnnullableBriefly() {
+            type.requireAnnullableBriefly(record);
         }
 
         Optional<UUID> askCouncil(String grounds) {
@@ -89,9 +95,19 @@ public final class AnnullableRecord {
         return apply(Annullable::correctionPermission);
     }
 
-    /** Throws {@link DependentRecords} if other records are known to prevent the annulment. */
-    public void requireUnused() {
-        typed.requireUnused();
+    /** See {@link Annullable#requireAnnullable}. */
+    public void requireAnnullable() {
+        typed.requireAnnullable();
+    }
+
+    /** Why the annulment would be refused, although the user has the permission. */
+    public Optional<ProblemException> obstacle() {
+        try {
+            typed.requireAnnullableBriefly();
+            return Optional.empty();
+        } catch (DependentRecords | StateConflict refusal) {
+            return Optional.of(refusal);
+        }
     }
 
     Optional<UUID> askCouncil(String grounds) {

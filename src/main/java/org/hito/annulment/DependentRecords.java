@@ -15,6 +15,7 @@ public class DependentRecords extends ProblemException {
     public static final int MAX_LISTED = 20;
 
     private static final int MAX_NAMED = 3;
+    private static final String UNNAMED = "problem.record-has-dependents";
 
     /** @param path its page */
     public record Dependent(String type, UUID id, String title, String path) {}
@@ -27,6 +28,16 @@ public class DependentRecords extends ProblemException {
                 messageKey,
                 Stream.concat(Stream.of(arguments), Stream.of(titles(records))).toArray());
         this.records = records.stream().limit(MAX_LISTED).toList();
+    }
+
+    /** Says that there are such records, without looking them up. */
+    public static DependentRecords unnamed() {
+        return new DependentRecords(UNNAMED, List.of());
+    }
+
+    /** Whether the annulment page has records to list. */
+    public boolean hasDetails() {
+        return !records.isEmpty() || messageKey().equals(UNNAMED);
     }
 
     private static String titles(List<Dependent> records) {

@@ -3,6 +3,7 @@ package org.hito.command;
 import java.util.Map;
 import java.util.Optional;
 import org.hito.platform.AsOfTime;
+import org.hito.platform.Permission;
 import org.hito.platform.ProblemException;
 import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
@@ -29,8 +30,16 @@ public class Buttons {
      * @param variables of its path
      */
     public @Nullable String obstacle(String command, Map<String, Object> variables) {
-        return denial(command, variables)
-                .filter(StateConflict.class::isInstance)
+        return reason(denial(command, variables));
+    }
+
+    /** The same for the rows of a list, where loading each command's subject would cost too much. */
+    public @Nullable String obstacle(Permission permission) {
+        return reason(permission.denial());
+    }
+
+    private @Nullable String reason(Optional<ProblemException> denial) {
+        return denial.filter(StateConflict.class::isInstance)
                 .map(it -> messages.getMessage(it.messageKey(), it.args(), LocaleContextHolder.getLocale()))
                 .orElse(null);
     }

@@ -15,6 +15,9 @@ public interface CorrectionApproval {
 
     boolean isNeededToAnnul(StoredRow row);
 
+    /** Throws if the council has yet to decide an earlier change of the record. */
+    void requireNothingPending(StoredRow row);
+
     /** Returns the council's item. */
     UUID askToAnnul(StoredRow row, String grounds);
 }

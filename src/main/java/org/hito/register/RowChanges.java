@@ -152,12 +152,12 @@ class RowChanges {
         return store.find(amendments.get(name).records().table(), described, id);
     }
 
-    void requireUnused(String name, Set<String> parts, StoredRow row) {
-        removal.requireUnused(amendments.get(name).records().table(), parts, row);
+    void requireUnused(String name, Set<String> parts, Set<String> cleared, StoredRow row) {
+        removal.requireUnused(amendments.get(name).records().table(), parts, cleared, row);
     }
 
-    boolean isUsed(String name, Set<String> parts, UUID id) {
-        return removal.isUsed(amendments.get(name).records().table(), parts, id);
+    boolean isUsed(String name, Set<String> parts, Set<String> cleared, UUID id) {
+        return removal.isUsed(amendments.get(name).records().table(), parts, cleared, id);
     }
 
     /**

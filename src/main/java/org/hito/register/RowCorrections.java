@@ -1,7 +1,6 @@
 package org.hito.register;
 
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -15,6 +14,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.hito.annulment.DependentRecords;
 import org.hito.annulment.batch.KeptReason;
 import org.hito.audit.ChangeLog;
 import org.hito.audit.record.Searchable;
@@ -200,14 +200,19 @@ public final class RowCorrections implements Correctable<StoredRow> {
         return this;
     }
 
-    /** Ends what runs for the record, such as a process, and removes the references to it from these tables. */
-    public RowCorrections beforeAnnul(Consumer<StoredRow> hook, String... tables) {
+    /** Ends what runs for the record, such as a process. */
+    public RowCorrections beforeAnnul(Consumer<StoredRow> hook) {
         beforeAnnul = hook;
+        return this;
+    }
+
+    /** Tables from which a hook removes the references to the record, so that they do not prevent its annulment. */
+    public RowCorrections clearing(String... tables) {
         cleared = Set.of(tables);
         return this;
     }
 
-    /** The check throws if the record's own state prevents its annulment. The annulment page says so beforehand. */
+    /** The check throws if the record's own state prevents its annulment. Its page says so beforehand. */
     public RowCorrections keptBy(Consumer<StoredRow> check) {
         keeper = check;
         return this;
@@ -383,17 +388,28 @@ public final class RowCorrections implements Correctable<StoredRow> {
     }
 
     @Override
-    public void requireUnused(StoredRow row) {
+    public void requireAnnullable(StoredRow row) {
+        requireStateAllowsAnnulment(row);
+        changes.get().requireUnused(name, parts, cleared, row);
+    }
+
+    @Override
+    public void requireAnnullableBriefly(StoredRow row) {
+        requireStateAllowsAnnulment(row);
+        if (changes.get().isUsed(name, parts, cleared, row.id())) {
+            throw DependentRecords.unnamed();
+        }
+    }
+
+    private void requireStateAllowsAnnulment(StoredRow row) {
         keeper.accept(row);
-        Set<String> going = new HashSet<>(parts);
-        going.addAll(cleared);
-        changes.get().requireUnused(name, going, row);
+        approval.ifPresent(it -> it.requireNothingPending(row));
     }
 
     @Override
     public Optional<UUID> askCouncil(StoredRow row, String grounds) {
         return approvalToAnnul(row).map(it -> {
-            changes.get().requireUnused(name, parts, row);
+            changes.get().requireUnused(name, parts, cleared, row);
             return it.askToAnnul(row, grounds);
         });
     }
@@ -404,7 +420,7 @@ public final class RowCorrections implements Correctable<StoredRow> {
 
     /** Whether another record refers to this one, and so prevents its annulment. */
     public boolean isUsed(UUID id) {
-        return changes.get().isUsed(name, parts, id);
+        return changes.get().isUsed(name, parts, cleared, id);
     }
 
     /** Applies an annulment that the council has approved. The caller holds the lock, and no permission is checked. */

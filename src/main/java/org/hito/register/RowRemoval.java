@@ -38,7 +38,14 @@ public class RowRemoval {
     private record Selection(String table, String condition) {}
 
     /** The rows to delete, and those that must not exist. */
-    private record Plan(List<Selection> own, List<Selection> others) {}
+    private record Plan(List<Selection> own, List<Selection> others) {
+
+        Plan without(Set<String> tables) {
+            return new Plan(
+                    own,
+                    others.stream().filter(it -> !tables.contains(it.table)).toList());
+        }
+    }
 
     private final Map<String, List<ForeignKey>> keys = new ConcurrentHashMap<>();
     private final JdbcClient jdbc;
@@ -82,12 +89,19 @@ public class RowRemoval {
                 .update());
     }
 
-    void requireUnused(String table, Set<String> parts, StoredRow row) {
-        requireUnused(plan(table, parts), row);
+    void requireUnused(String table, Set<String> parts, Set<String> cleared, StoredRow row) {
+        requireUnused(plan(table, parts).without(cleared), row);
     }
 
     public boolean isUsed(String table, Set<String> parts, UUID id) {
-        return plan(table, parts).others.stream().anyMatch(it -> !ids(it, id).isEmpty());
+        return isUsed(table, parts, Set.of(), id);
+    }
+
+    boolean isUsed(String table, Set<String> parts, Set<String> cleared, UUID id) {
+        String sql = plan(table, parts).without(cleared).others.stream()
+                .map(it -> " OR EXISTS (SELECT 1 FROM %s it WHERE %s)".formatted(it.table, it.condition))
+                .collect(Collectors.joining("", "SELECT false", ""));
+        return jdbc.sql(sql).param("id", id).query(Boolean.class).single();
     }
 
     private void requireUnused(Plan plan, StoredRow row) {

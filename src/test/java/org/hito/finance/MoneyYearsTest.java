@@ -133,6 +133,29 @@ class MoneyYearsTest {
     }
 
     @Test
+    void pagesSayWhyMoneyCannotBeChanged() {
+        LocalDate lastYear = money.today.minusYears(1);
+        String pledge = money.submit(
+                        201, "/api/contributions", money.pledgeData(80, "pledgedOn", lastYear, "due", lastYear))
+                .path("id")
+                .asString();
+        String receipt = money.receive(pledge, 10);
+        assertThat(money.page("/movements/" + receipt)).contains(receipt + "/annul\"");
+
+        money.spend(pledge, 5);
+        money.post(201, money.path() + "/closed-years", Map.of("year", lastYear.getYear()));
+
+        assertThat(money.page("/movements/" + receipt))
+                .contains("superarían sus ingresos")
+                .doesNotContain(receipt + "/annul\"");
+        String[] commands = {pledge + "/reschedule", pledge + "/write-off", pledge + "/correct"};
+        assertThat(money.page("/contributions/" + pledge)).contains(commands);
+        assertThat(money.api.page(money.member("PROFESSIONAL"), "/contributions/" + pledge))
+                .contains("está cerrado")
+                .doesNotContain(commands);
+    }
+
+    @Test
     void theCouncilGetsNoBudgetLineThatShowsASingleExpense() {
         String pledge = money.pledge(100);
         money.receive(pledge, 100);

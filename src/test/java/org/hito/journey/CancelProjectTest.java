@@ -84,6 +84,8 @@ class CancelProjectTest extends ProjectJourney {
                     .as(read)
                     .doesNotContain(GROUNDS);
         }
+        reopen("director", id).must(200);
+        assertThat(client.get("council1", "/api/notices").raw().body()).contains("Se reabrió el proyecto");
         assertRecordsMatchAuditLog();
     }
 
@@ -105,7 +107,38 @@ class CancelProjectTest extends ProjectJourney {
                         .raw()
                         .body())
                 .contains("Cancélelo");
+        assertThat(page("director", "/projects/" + id))
+                .contains("No se puede anular", "Cancélelo", id + "/correct")
+                .doesNotContain(id + "/annul");
+        cancel("director", id).must(200);
+        assertThat(page("director", "/projects/" + id))
+                .contains("El proyecto ya terminó")
+                .doesNotContain("Cancélelo");
         assertRecordsMatchAuditLog();
+    }
+
+    @Test
+    void aMemberWhoIsRecusedFromAResubmissionIsNotOfferedTheEarlierSheet() {
+        String id = propose(MACRO);
+        List.of("decide-gate", "screen-project", "decide-gate", "formulate-project")
+                .forEach(it -> next(id, it));
+        String earlier = "/rounds/" + player.newestRound(initiative);
+        client.post("chair", "/api" + earlier + "/adjourn", Map.of("grounds", "Falta un estudio"))
+                .must(200);
+        cancel("director", id).must(200);
+        reopen("director", id).must(200);
+        next(id, "formulate-project");
+
+        client.post(
+                        "council1",
+                        "/api/rounds/" + player.newestRound(initiative) + "/recusals",
+                        Map.of("grounds", "Soy socio"))
+                .must(200);
+
+        assertThat(page("council1", earlier))
+                .contains("impedimento en otro asunto")
+                .doesNotContain("/projects/" + id);
+        assertThat(page("council2", earlier)).contains(id + "/sheets/");
     }
 
     private ApiClient.Answer cancel(String person, String project) {

@@ -119,6 +119,35 @@ class GateSeparationOfDutiesTest extends ProjectJourney {
     }
 
     @Test
+    void theChairStillSeesAndReopensAProjectThatHeCancelledAtItsFirstGate() {
+        set(Map.of());
+        String project = propose(Map.of());
+
+        client.post("chair", "/api/projects/" + project + "/cancel", Map.of("grounds", "No hay aliados"))
+                .must(200);
+
+        reopen("director", project).must(403);
+        reopen("chair", project).must(200);
+        assertThat(tasks("chair", project)).hasSize(1);
+    }
+
+    @Test
+    void theDirectorCancelsAndReopensUntilAGateIsPutToTheIndependentDecider() {
+        String project = propose(Map.of());
+        next(project, "decide-gate");
+        set(Map.of());
+        client.get("chair", "/api/projects/" + project).must(404);
+
+        client.post("director", "/api/projects/" + project + "/cancel", Map.of("grounds", "No hay aliados"))
+                .must(200);
+        reopen("director", project).must(200);
+
+        next(project, "screen-project");
+        assertThat(tasks("chair", project)).hasSize(1);
+        assertThat(tasks("director", project)).isEmpty();
+    }
+
+    @Test
     void proposerIsShownWhoDecidesTheGate() {
         Project project = projects.get(UUID.fromString(propose(Map.of())));
         assertThat(toldOf(project)).contains("usted decide ahora");

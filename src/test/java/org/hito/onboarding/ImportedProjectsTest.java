@@ -81,6 +81,43 @@ class ImportedProjectsTest {
     }
 
     @Test
+    void aRenamedProjectStaysWithWhatItsFirmHasPaid() {
+        JsonNode imported = confirm(workbookAt("Ejecución")
+                .sheet("Movimientos", "Fecha;Tipo;Valor;Aportante;Proyecto;Concepto")
+                .row("Movimientos", start, "Ingreso", 300, firm, "Marca", "Contrapartida"));
+        Stage stage = scene.stage(imported);
+        scene.money.post(
+                200,
+                "/api/records/project/" + project(stage) + "/correct",
+                Map.of("data", Map.of("name", "Marca regional"), "grounds", "Faltaba una palabra."));
+
+        JsonNode annulment =
+                scene.money.annul(200, "import", imported.path("import").asString());
+
+        assertThat(annulment.path("kept").findValuesAsString("type")).contains("project", "contribution", "movement");
+        assertThat(pledge(stage).path("received").asInt()).isEqualTo(300);
+        assertThat(scene.money
+                        .get("/api/projects/" + project(stage))
+                        .path("status")
+                        .asString())
+                .isEqualTo("ACTIVE");
+        assertThat(scene.differences()).isEmpty();
+    }
+
+    @Test
+    void anIdeaCanBeAnnulledOnceItsPledgeIs() {
+        Stage stage = scene.stage(importAt("Idea"));
+        String project = project(stage);
+        String pledge = pledge(stage).path("id").asString();
+        assertThat(scene.money.page("/records/project/" + project + "/annul")).contains("/contributions/" + pledge);
+
+        scene.money.annul(200, "contribution", pledge);
+
+        assertThat(scene.money.page("/projects/" + project)).contains(project + "/annul\"");
+        scene.money.annul(200, "project", project);
+    }
+
+    @Test
     void aStatementHasTheReleaseFromBeforeTheImport() {
         Stage stage = scene.stage(importAt("Ejecución"));
 
@@ -94,9 +131,20 @@ class ImportedProjectsTest {
                 .containsExactly(tuple("G2", start.toString(), 400));
     }
 
+    private String project(Stage stage) {
+        return scene.money
+                .get("/api/projects?initiative=" + stage.initiative())
+                .at("/items/0/id")
+                .asString();
+    }
+
     private JsonNode importAt(String stage) {
+        return confirm(workbookAt(stage));
+    }
+
+    private TestWorkbook workbookAt(String stage) {
         boolean idea = stage.equals("Idea");
-        TestWorkbook workbook = scene.operating()
+        return scene.operating()
                 .sheet("Actores", "Nombre de la organización;Tipo de actor;Eslabón de la cadena;Tamaño;Municipio")
                 .row("Actores", firm, "Empresa", "Productos o servicios finales", "Mediana", "Neira")
                 .sheet(
@@ -116,6 +164,9 @@ class ImportedProjectsTest {
                         idea ? "" : "Junta")
                 .sheet("Aportes", "Aportante;Origen;Valor;Fecha del compromiso;Proyecto")
                 .row("Aportes", firm, "Privado", 300, start, "Marca");
+    }
+
+    private JsonNode confirm(TestWorkbook workbook) {
         return TestWorkbook.confirm(scene.api, 201, scene.director, workbook.upload(scene.api, scene.director, ""));
     }
 

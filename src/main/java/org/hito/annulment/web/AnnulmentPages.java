@@ -44,9 +44,11 @@ class AnnulmentPages {
         records.permission(record).require();
         model.addAttribute("record", record);
         try {
-            record.requireUnused();
+            record.requireAnnullable();
         } catch (DependentRecords | StateConflict prevented) {
-            model.addAttribute("refused", prevented).addAttribute("prevented", true);
+            model.addAttribute("refused", prevented);
+            // Reasons that were typed already stay in their form.
+            model.addAttribute("prevented", model.containsAttribute("grounds") ? null : true);
         }
         return "annulment/annul";
     }

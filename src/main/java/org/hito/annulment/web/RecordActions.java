@@ -1,15 +1,20 @@
 package org.hito.annulment.web;
 
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.hito.annulment.Annullable;
 import org.hito.annulment.AnnullableRecord;
 import org.hito.annulment.AnnullableRecordLoader;
+import org.hito.annulment.DependentRecords;
 import org.hito.audit.record.PagePath;
 import org.hito.platform.AsOfTime;
 import org.hito.platform.Ids;
+import org.hito.platform.Permission;
+import org.hito.platform.ProblemException;
+import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -17,10 +22,21 @@ import org.springframework.stereotype.Component;
 @Component
 public class RecordActions {
 
-    /** @param path of the record below {@code /records} */
-    public record Links(String path, boolean correct, boolean annul, boolean changes) {}
+    /**
+     * @param path of the record below {@code /records}
+     * @param obstacle why the record cannot be annulled now. Null for somebody who may never annul it
+     */
+    public record Links(
+            String path, boolean correct, boolean annul, boolean changes, @Nullable ProblemException obstacle) {
+
+        public boolean hasDependents() {
+            return obstacle instanceof DependentRecords dependents && dependents.hasDetails();
+        }
+    }
 
     private static final Pattern GENERIC = Pattern.compile("/records/([a-z-]+)/([^/]+)");
+
+    private static final Set<String> SHOWN_BY_PAGE = Set.of("problem.record-annulled", "problem.record-replaced");
 
     private final AnnullableRecordLoader records;
 
@@ -53,15 +69,22 @@ public class RecordActions {
     }
 
     private @Nullable Links links(AnnullableRecord record, boolean changes) {
-        boolean permitted = records.permission(record).isGranted();
-        return permitted || changes
+        Permission permission = records.permission(record);
+        boolean permitted = permission.isGranted();
+        Optional<ProblemException> obstacle = permitted
+                ? record.obstacle()
+                : permission
+                        .denial()
+                        .filter(it -> it instanceof StateConflict && !SHOWN_BY_PAGE.contains(it.messageKey()));
+        return permitted || changes || obstacle.isPresent()
                 ? new Links(
                         record.path(),
                         permitted
                                 && record.correctable()
                                 && record.correctionPermission().isGranted(),
-                        permitted,
-                        changes)
+                        permitted && obstacle.isEmpty(),
+                        changes,
+                        obstacle.orElse(null))
                 : null;
     }
 }

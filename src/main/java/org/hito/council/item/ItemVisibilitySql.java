@@ -24,12 +24,18 @@ public class ItemVisibilitySql {
 
     /**
      * True if {@code :person} convened or is secretary of a session that has or had {@code council_item i} on its agenda.
-     * They retain access to a matter that was left out and then voted on in writing.
+     * They retain access to a matter that was left out and then voted on in writing. Whoever stops working for the body loses
+     * that access, except the secretary of a session that has begun, who still has to sign its minutes.
      */
     public static final String KEPT =
             """
             EXISTS (SELECT 1 FROM council_session_point p JOIN council_session m ON m.id = p.session
-              WHERE p.item = i.id AND (:person IN (m.secretary, m.convened_by) OR m.status = 'OPEN'
+              WHERE p.item = i.id AND (m.secretary = :person AND m.secretary_left IS NOT TRUE
+                OR :person IN (m.secretary, m.convened_by) AND EXISTS (
+                  SELECT 1 FROM hito_past.team_today own JOIN initiative_view served ON served.id = own.initiative
+                  WHERE own.person = :person AND (own.role = 'SECRETARY' AND served.body = m.body
+                    OR served.id = (SELECT advising.initiative FROM council_body advising WHERE advising.id = m.body AND advising.kind = 'ADVISORY_COUNCIL')))
+                OR m.status = 'OPEN'
                 AND m.officers::jsonb @> jsonb_build_array(jsonb_build_object('office', 'SECRETARY', 'person', :person, 'until', NULL))))
             """;
 

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Determines which documents of an initiative a council member may not read because of a conflict of interest. A recusal
@@ -15,7 +16,7 @@ public record RestrictedDocuments(List<SubmittedMatter> items) {
 
     public static final RestrictedDocuments NONE = new RestrictedDocuments(List.of());
 
-    record SubmittedMatter(Instant at, boolean recused, Set<UUID> rounds) {}
+    record SubmittedMatter(Instant at, boolean recused, Set<UUID> rounds, @Nullable UUID project) {}
 
     public boolean all() {
         return !items.isEmpty() && items.get(items.size() - 1).recused();
@@ -37,5 +38,12 @@ public record RestrictedDocuments(List<SubmittedMatter> items) {
                         .findFirst()
                         .filter(SubmittedMatter::recused)
                         .isPresent();
+    }
+
+    /** Whether a matter's document is hidden because of another matter: the newest one, or one on the same project. */
+    public boolean coverLink(String href) {
+        return href.startsWith("/initiatives/")
+                ? all()
+                : items.stream().anyMatch(it -> it.recused() && href.startsWith("/projects/" + it.project()));
     }
 }

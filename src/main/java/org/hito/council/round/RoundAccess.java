@@ -2,6 +2,7 @@ package org.hito.council.round;
 
 import java.util.Collection;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -18,6 +19,7 @@ import org.hito.platform.CurrentUser;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.past.AsOfReader;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /** Decides who may see a round and its documents, and whether voting on it can proceed. Users without access get "not found". */
@@ -63,9 +65,7 @@ public class RoundAccess implements DossierRestrictions {
 
     /** Returns the matter if the current user may see it. */
     public Item item(UUID id) {
-        return rounds.item(id)
-                .filter(it -> sees(people.current(), it))
-                .orElseThrow(() -> new NotFound("problem.item-not-found"));
+        return rounds.item(id).filter(this::sees).orElseThrow(() -> new NotFound("problem.item-not-found"));
     }
 
     /** Locks and returns the round if the current user may see it. */
@@ -127,6 +127,10 @@ public class RoundAccess implements DossierRestrictions {
         return rounds.recusedFrom(items, currentUser.person());
     }
 
+    public boolean isRecused(UUID person, UUID item) {
+        return !rounds.recusedFrom(List.of(item), person).isEmpty();
+    }
+
     /** Whether the project was ever submitted to a body of which the current user is a member. */
     public boolean wasAskedAbout(UUID project) {
         return rounds.areAbout(project, access.bodiesOf(currentUser.person()));
@@ -151,7 +155,7 @@ public class RoundAccess implements DossierRestrictions {
     public boolean sees(Round round) {
         UUID person = currentUser.person();
         return round.seatFor(person).isPresent()
-                || sees(people.current(), round.item())
+                || sees(round.item())
                 || organisesSessionOn(round.item(), person)
                 || isSubmittingAdministrator(round.item(), person);
     }
@@ -166,9 +170,7 @@ public class RoundAccess implements DossierRestrictions {
     /** Whether the current user sees the item's votes, but not the council's minutes and audit log. */
     public boolean seesOnlyAsSubmitter(Item item) {
         UUID person = currentUser.person();
-        return isSubmittingAdministrator(item, person)
-                && !sees(people.current(), item)
-                && !organisesSessionOn(item, person);
+        return isSubmittingAdministrator(item, person) && !sees(item) && !organisesSessionOn(item, person);
     }
 
     /** Whether the person convened, or is secretary of, a session that has or had the matter on its agenda. */
@@ -181,10 +183,16 @@ public class RoundAccess implements DossierRestrictions {
         rounds.preloadSessionOrganisers(items, currentUser.person());
     }
 
-    private boolean sees(PersonView person, Item item) {
-        if (item.initiative() == null) {
-            return person.has(Role.AUDITOR) || access.bodiesOf(person.id()).contains(item.body());
+    private boolean sees(Item item) {
+        return seesMattersOf(item.initiative(), item.body());
+    }
+
+    /** @param initiative null for the matters of the whole community */
+    boolean seesMattersOf(@Nullable UUID initiative, UUID body) {
+        if (initiative == null) {
+            PersonView person = people.current();
+            return person.has(Role.AUDITOR) || access.bodiesOf(person.id()).contains(body);
         }
-        return ENOUGH.contains(access.sight(initiatives.get(item.initiative())));
+        return ENOUGH.contains(access.sight(initiatives.get(initiative)));
     }
 }

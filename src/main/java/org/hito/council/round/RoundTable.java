@@ -177,7 +177,7 @@ class RoundTable {
     private Map<UUID, RestrictedDocuments> restrictedDocumentsToday(Collection<UUID> initiatives, UUID person) {
         Map<UUID, List<RestrictedDocuments.SubmittedMatter>> mattersByInitiative = new HashMap<>();
         jdbc.sql(
-                        "SELECT i.initiative, i.submitted_at AS at, ARRAY(SELECT r.id FROM council_round r WHERE r.item = i.id) AS rounds, "
+                        "SELECT i.initiative, i.project, i.submitted_at AS at, ARRAY(SELECT r.id FROM council_round r WHERE r.item = i.id) AS rounds, "
                                 + RECUSED
                                 + " FROM council_item i WHERE i.initiative = ANY (:initiatives) ORDER BY i.submitted_at, i.id")
                 .param("person", person)
@@ -186,8 +186,10 @@ class RoundTable {
                     mattersByInitiative
                             .computeIfAbsent(row.getObject("initiative", UUID.class), it -> new ArrayList<>())
                             .add(new RestrictedDocuments.SubmittedMatter(
-                                    row.getTimestamp("at").toInstant(), row.getBoolean("recused"), Set.of((UUID[])
-                                            row.getArray("rounds").getArray())));
+                                    row.getTimestamp("at").toInstant(),
+                                    row.getBoolean("recused"),
+                                    Set.of((UUID[]) row.getArray("rounds").getArray()),
+                                    row.getObject("project", UUID.class)));
                 });
         Map<UUID, RestrictedDocuments> closed = new HashMap<>();
         mattersByInitiative.forEach(

@@ -100,7 +100,10 @@ public class SetDeadline implements InputCommand<RoundContext, VoteDeadlineReque
         Round round = context.round();
         return context.whileOpen()
                 .unless(round.isOver(context.reader().now()), () -> new StateConflict("problem.round-over"))
-                .unless(round.call().inSession(), () -> new StateConflict("problem.round-at-session"));
+                .unless(round.call().inSession(), () -> new StateConflict("problem.round-at-session"))
+                .unless(
+                        round.open() && !latest(round).isAfter(calendar.endOf(calendar.today())),
+                        () -> new StateConflict("problem.deadline-late", dateFormatter.moment(latest(round))));
     }
 
     @Override

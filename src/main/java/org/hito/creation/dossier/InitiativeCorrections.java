@@ -1,6 +1,7 @@
 package org.hito.creation.dossier;
 
 import java.util.UUID;
+import org.hito.annulment.DependentRecords;
 import org.hito.creation.phase.InitiativeExcluder;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
@@ -69,8 +70,15 @@ class InitiativeCorrections implements Correctable<Initiative> {
     }
 
     @Override
-    public void requireUnused(Initiative initiative) {
+    public void requireAnnullable(Initiative initiative) {
         initiativeExcluder.requireUnused(initiative.id());
+    }
+
+    @Override
+    public void requireAnnullableBriefly(Initiative initiative) {
+        if (initiativeExcluder.isUsed(initiative.id())) {
+            throw DependentRecords.unnamed();
+        }
     }
 
     @Override

@@ -150,7 +150,12 @@ public class CorrectInitiativeImport
                 .unless(
                         initiativeImport.passed().isEmpty()
                                 && !place.permission(initiative).isGranted(),
-                        () -> new StateConflict("problem.arrival-nothing-passed"));
+                        () -> new StateConflict("problem.arrival-nothing-passed"))
+                // The correction opens the vote again.
+                .and(
+                        initiativeImport.confirmation() == InitiativeImport.Confirmation.ASKED
+                                ? initiative.status().work()
+                                : Permission.granted());
     }
 
     @Override

@@ -64,6 +64,11 @@ public class InitiativeExcluder {
         }
     }
 
+    /** Stops at the first kind of record that prevents an annulment. */
+    public boolean isUsed(UUID initiative) {
+        return dependents.orderedStream().anyMatch(it -> !it.of(initiative).isEmpty());
+    }
+
     public void annul(UUID initiative, String grounds) {
         requireUnused(initiative);
         AuditEntry entry = exclude(initiative, Exclusion.ANNULLED, ExclusionRecords.ANNULLED, grounds);

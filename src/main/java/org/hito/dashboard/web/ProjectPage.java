@@ -84,6 +84,7 @@ class ProjectPage {
                 "steps", access.seesWork(project) ? nextSteps.ofProject(project.initiative(), project.id()) : null);
         PageOf<Spending> spent =
                 access.seesExpenses(project) ? spendings.page(project.id(), after, SPENDINGS) : PageOf.empty();
+        model.addAttribute("seesGroup", access.seesExpenses(project));
         model.addAttribute("spendings", spent);
         model.addAttribute("readsLedger", !spent.items().isEmpty() && team.readsConfidential(project.initiative()));
         model.addAttribute("receipts", receipts(project, spent.items()));

@@ -1,7 +1,9 @@
 package org.hito.finance.contribution;
 
+import java.util.List;
 import java.util.UUID;
 import org.hito.annulment.Annulments;
+import org.hito.annulment.DependentRecords;
 import org.hito.finance.ledger.LedgerEntry;
 import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -24,6 +26,21 @@ public class AnnulledProjectMoney {
         this.jdbc = jdbc;
         this.pledges = pledges;
         this.annulments = annulments;
+    }
+
+    /** Throws {@link DependentRecords} if the project has a pledge that is not annulled. */
+    public void requireNoPledge(UUID project) {
+        List<DependentRecords.Dependent> found = jdbc.sql(
+                        """
+                        SELECT 'contribution' AS type, id, contributor AS title, '/contributions/' || id AS path
+                        FROM contribution_entered WHERE project = ? AND NOT annulled ORDER BY contributor, id
+                        """)
+                .param(project)
+                .query(DependentRecords.Dependent.class)
+                .list();
+        if (!found.isEmpty()) {
+            throw new DependentRecords("problem.project-has-pledges", found);
+        }
     }
 
     /** Money that still counts stays. The caller then rolls this back; otherwise it logs the removal of the project. */

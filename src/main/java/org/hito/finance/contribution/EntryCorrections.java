@@ -153,7 +153,12 @@ class EntryCorrections implements Correctable<LedgerEntry> {
 
     @Override
     public Permission permission(LedgerEntry entry) {
-        return team.memberPermission(entry.initiative());
+        return team.memberPermission(entry.initiative()).and(changes.permission(entry.initiative(), entry.day()));
+    }
+
+    @Override
+    public void requireAnnullable(LedgerEntry entry) {
+        limits.check(entry, contributionOf(entry), BigDecimal.ZERO);
     }
 
     @Override

@@ -118,7 +118,13 @@ class PledgeCorrections implements Correctable<Contribution> {
     /** A withdrawn pledge can be annulled too, which also removes it from the statements of earlier periods. */
     @Override
     public Permission permission(Contribution pledge) {
-        return team.permission(pledge.initiative());
+        return team.permission(pledge.initiative())
+                .and(changes.permission(pledge.initiative(), pledge.day(), pledge.expectedOn()));
+    }
+
+    @Override
+    public Permission correctionPermission(Contribution pledge) {
+        return pledge.standing(Permission.granted());
     }
 
     @Override
@@ -132,23 +138,24 @@ class PledgeCorrections implements Correctable<Contribution> {
     }
 
     @Override
-    public void requireUnused(Contribution pledge) {
+    public void requireAnnullable(Contribution pledge) {
         refuse("problem.contribution-has-movements", pledge, it -> true);
+        edits.requireDispensable(pledge);
     }
 
     @Override
     public void annul(Contribution pledge, String grounds) {
-        requireUnused(pledge);
+        requireAnnullable(pledge);
         changes.announce(pledge.initiative(), grounds, pledge.day(), pledge.expectedOn());
         annulments.add(type(), pledge.id(), grounds, null, auditLog.annulled(pledge));
-        edits.keepingFirm(pledge);
+
         former.remove(pledge.initiative(), pledge.organisation(), grounds);
         director.changed(pledge.initiative(), false, title(pledge), pledge.page());
     }
 
     @Override
     public TaskForms.PreparedForm form(Contribution pledge) {
-        pledge.standing(Permission.granted()).require();
+
         return form.of(pledge);
     }
 

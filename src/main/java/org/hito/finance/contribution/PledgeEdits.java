@@ -42,9 +42,14 @@ class PledgeEdits {
     Contribution keepingFirm(Contribution before) {
         Contribution after = contributions.get(before.id());
         if (before.ofFirm() && !after.ofFirm()) {
-            projects.mayWithdraw(before).require();
+            requireDispensable(before);
         }
         return after;
+    }
+
+    /** Throws if a running project has no other contribution from a firm. */
+    void requireDispensable(Contribution pledge) {
+        projects.mayWithdraw(pledge).require();
     }
 
     /** Rescheduling and writing off need something that is still expected. */

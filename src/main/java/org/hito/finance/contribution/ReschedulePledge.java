@@ -45,7 +45,8 @@ class ReschedulePledge implements InputCommand<Contribution, ReschedulePledge.Ne
 
     @Override
     public Permission precondition(Contribution contribution) {
-        return PledgeEdits.outstanding(contribution);
+        return PledgeEdits.outstanding(contribution)
+                .and(changes.permission(contribution.initiative(), contribution.expectedOn()));
     }
 
     @Override

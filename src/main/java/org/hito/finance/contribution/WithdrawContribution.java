@@ -59,7 +59,11 @@ public class WithdrawContribution implements InputCommand<Contribution, ReasonRe
         Permission open = contribution
                 .standing(Permission.granted())
                 .unless(contribution.received().signum() > 0, () -> new StateConflict("problem.contribution-received"));
-        return open.isGranted() ? projects.mayWithdraw(contribution) : open;
+        return open.isGranted()
+                ? projects.mayWithdraw(contribution)
+                        .and(changes.permission(
+                                contribution.initiative(), contribution.day(), contribution.expectedOn()))
+                : open;
     }
 
     @Override

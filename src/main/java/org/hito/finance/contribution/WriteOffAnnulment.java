@@ -91,7 +91,10 @@ class WriteOffAnnulment implements Annullable<WriteOffAnnulment.WriteOff> {
 
     @Override
     public Permission permission(WriteOff it) {
-        return it.contribution().standing(team.permission(it.contribution().initiative()));
+        Contribution pledge = it.contribution();
+        return pledge.standing(team.permission(pledge.initiative()))
+                .and(changes.permission(
+                        pledge.initiative(), pledge.expectedOn(), it.change().day()));
     }
 
     @Override

@@ -54,7 +54,8 @@ class WriteOffPledge implements InputCommand<Contribution, WriteOffPledge.Pledge
 
     @Override
     public Permission precondition(Contribution contribution) {
-        return PledgeEdits.outstanding(contribution);
+        return PledgeEdits.outstanding(contribution)
+                .and(changes.permission(contribution.initiative(), contribution.expectedOn()));
     }
 
     @Override

@@ -11,6 +11,7 @@ import org.hito.audit.AuditStream;
 import org.hito.identity.People;
 import org.hito.initiative.Team;
 import org.hito.initiative.TeamRole;
+import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.hito.workflow.task.TaskForms;
 import org.jspecify.annotations.Nullable;
@@ -55,19 +56,36 @@ public class ClosedYearGuard {
      */
     @Transactional(propagation = Propagation.MANDATORY)
     public void announce(UUID initiative, @Nullable String grounds, LocalDate... days) {
-        for (ClosedYear closed : years.of(initiative)) {
-            if (Stream.of(days).anyMatch(it -> it.getYear() == closed.year())) {
-                changeClosed(closed, grounds);
-            }
-        }
+        List<ClosedYear> closed = affected(initiative, days);
+        permission(closed).require();
+        closed.forEach(it -> changeClosed(it, grounds));
         events.publishEvent(new MoneyChanged(initiative, Collections.min(List.of(days))));
+    }
+
+    /** Whether the current user may change the money of these days, given a reason. */
+    public Permission permission(UUID initiative, LocalDate... days) {
+        return permission(affected(initiative, days));
+    }
+
+    private Permission permission(List<ClosedYear> closed) {
+        return Permission.granted()
+                .unless(
+                        closed.stream()
+                                .findFirst()
+                                .filter(it -> !team.holds(
+                                        it.initiative(), people.current().id(), TeamRole.DIRECTOR)),
+                        it -> new StateConflict("problem.year-closed", String.valueOf(it.year())));
+    }
+
+    private List<ClosedYear> affected(UUID initiative, LocalDate... days) {
+        return years.of(initiative).stream()
+                .filter(closed -> Stream.of(days).anyMatch(it -> it.getYear() == closed.year()))
+                .toList();
     }
 
     private void changeClosed(ClosedYear closed, @Nullable String grounds) {
         String year = String.valueOf(closed.year());
-        if (!team.holds(closed.initiative(), people.current().id(), TeamRole.DIRECTOR)) {
-            throw new StateConflict("problem.year-closed", year);
-        }
+
         if (grounds == null || grounds.isBlank()) {
             throw StateConflict.harmless("problem.year-closed-grounds", year);
         }

@@ -114,7 +114,8 @@ class PaymentCorrections implements Correctable<PaymentCorrections.ChargePayment
 
     @Override
     public Permission permission(ChargePayment it) {
-        return team.memberPermission(initiative(it));
+        return team.memberPermission(initiative(it))
+                .and(changes.permission(initiative(it), it.payment().day()));
     }
 
     @Override

@@ -18,6 +18,7 @@ import org.hito.audit.record.PageContent;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
+import org.hito.firms.service.QuestionSubjectWithdrawn;
 import org.hito.initiative.TeamAccess;
 import org.hito.register.Registers;
 import org.hito.register.RowCorrections;
@@ -98,10 +99,11 @@ class NeedRecords implements RecordDeclaration {
                 .prefilledBy(row -> new FormPrefill(null, Map.of("firms", recording.firms(row.initiative()))))
                 .beforeSave((row, columns) -> {
                     if (columns.has(FIRM) && !columns.path(FIRM).asString("").equals(row.text(FIRM))) {
-                        events.publishEvent(new NeedWithdrawn(row.id()));
+                        events.publishEvent(new QuestionSubjectWithdrawn(row.id()));
                     }
                 })
-                .beforeAnnul(row -> events.publishEvent(new NeedWithdrawn(row.id())), "business_question")
+                .beforeAnnul(row -> events.publishEvent(new QuestionSubjectWithdrawn(row.id())))
+                .clearing("business_question")
                 .afterChange(dismissals::changed)
                 .parts("business_answer", "business_outcome");
     }

@@ -112,7 +112,8 @@ class FirmNetworkRecords implements RecordDeclaration {
                 .lockedBy(corrections::lock)
                 .form("record-network-event", "kind", "day", "words", "amount", "evidence")
                 .checkedBy(corrections::errors)
-                .beforeAnnul(corrections::undoRules, "business_network_rules")
+                .beforeAnnul(corrections::undoRules)
+                .clearing("business_network_rules")
                 .parts("business_network_presence");
     }
 }

@@ -62,16 +62,28 @@ public class JoinNetwork implements FormCommand<FirmNetwork, None> {
         return team.permission(network.initiative());
     }
 
-    @Override
-    public FormPrefill prefill(FirmNetwork network) {
+    /** Not a precondition, because a list of networks would then load the firms for each. */
+    public Permission hasCandidates(FirmNetwork network) {
+        return any(candidates(network));
+    }
+
+    private static Permission any(List<FormOption> candidates) {
+        return Permission.granted()
+                .unless(candidates.isEmpty(), () -> StateConflict.harmless("problem.all-in-network"));
+    }
+
+    private List<FormOption> candidates(FirmNetwork network) {
         Set<String> members =
                 network.current().stream().map(it -> it.firm().id().toString()).collect(Collectors.toSet());
-        List<FormOption> others = participation.options(network.initiative()).stream()
+        return participation.options(network.initiative()).stream()
                 .filter(firm -> !members.contains(firm.value()))
                 .toList();
-        if (others.isEmpty()) {
-            throw StateConflict.harmless("problem.all-in-network");
-        }
+    }
+
+    @Override
+    public FormPrefill prefill(FirmNetwork network) {
+        List<FormOption> others = candidates(network);
+        any(others).require();
         ObjectNode data = json.createObjectNode().put("day", calendar.today().toString());
         return new FormPrefill(data, Map.of("firms", others));
     }

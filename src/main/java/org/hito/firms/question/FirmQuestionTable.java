@@ -124,11 +124,11 @@ class FirmQuestionTable {
     }
 
     /** The notifications of a need's answers, and the questions about their outcomes. */
-    List<FirmQuestion> aboutNeed(UUID need) {
+    List<FirmQuestion> aboutNeedOrCharge(UUID subject) {
         return jdbc.sql(
                         SELECT
                                 + " WHERE q.subject = :id OR q.answer = ANY (ARRAY(SELECT id FROM business_answer WHERE need = :id))")
-                .param("id", need)
+                .param("id", subject)
                 .query(ROW)
                 .list();
     }

@@ -2,7 +2,7 @@ package org.hito.firms.question;
 
 import java.util.UUID;
 import java.util.regex.Pattern;
-import org.hito.firms.need.NeedWithdrawn;
+import org.hito.firms.service.QuestionSubjectWithdrawn;
 import org.hito.organisation.contact.ContactMail;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
@@ -30,8 +30,8 @@ public class QuestionRetraction {
 
     @EventListener
     @Transactional(propagation = Propagation.MANDATORY)
-    public void on(NeedWithdrawn event) {
-        for (FirmQuestion question : table.aboutNeed(event.need())) {
+    public void on(QuestionSubjectWithdrawn event) {
+        for (FirmQuestion question : table.aboutNeedOrCharge(event.subject())) {
             retract(question);
             table.delete(question.id());
         }

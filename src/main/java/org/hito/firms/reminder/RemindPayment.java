@@ -191,7 +191,9 @@ public class RemindPayment implements ButtonCommand<Charge, FirmQuestion>, Subje
         Map<UUID, String> services = charges.services(questions.stream()
                 .map(it -> Objects.requireNonNull(it.subject()))
                 .collect(Collectors.toSet()));
+        // Hito 0.4.0 kept the reminders of an annulled delivery.
         return questions.stream()
+                .filter(it -> services.containsKey(it.subject()))
                 .collect(Collectors.toMap(FirmQuestion::id, it -> Objects.requireNonNull(services.get(it.subject()))));
     }
 

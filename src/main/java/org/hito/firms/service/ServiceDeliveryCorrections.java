@@ -23,6 +23,7 @@ import org.hito.register.RowCorrections;
 import org.hito.register.StoredRow;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.FormPrefill;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
@@ -47,6 +48,7 @@ class ServiceDeliveryCorrections {
     private final AnnullableRecordLoader records;
     private final TeamAccess team;
     private final CommunityCalendar calendar;
+    private final ApplicationEventPublisher events;
 
     ServiceDeliveryCorrections(
             Services services,
@@ -58,7 +60,8 @@ class ServiceDeliveryCorrections {
             DirectorMoneyNotifier director,
             AnnullableRecordLoader records,
             TeamAccess team,
-            CommunityCalendar calendar) {
+            CommunityCalendar calendar,
+            ApplicationEventPublisher events) {
         this.services = services;
         this.deliveries = deliveries;
         this.window = window;
@@ -69,6 +72,7 @@ class ServiceDeliveryCorrections {
         this.records = records;
         this.team = team;
         this.calendar = calendar;
+        this.events = events;
     }
 
     @Bean
@@ -88,6 +92,7 @@ class ServiceDeliveryCorrections {
                 .openChoice("firm", choice::named)
                 .checkedBy(this::check)
                 .beforeSave(this::applyFreeServiceRule)
+                .keptBy(this::requireAnnullable)
                 .announcedBy(this::protectMoney)
                 .parts("service_payment", "service_charge_change", "service_charge_due");
     }
@@ -141,6 +146,23 @@ class ServiceDeliveryCorrections {
         if (stored.price() == null || corrected && sameFirm && day.equals(stored.day())) {
             return;
         }
+        requireUnpaid(row);
+        money.announce(row.initiative(), grounds, stored.day(), day);
+        director.changed(row.initiative(), corrected, row.title(), row.page());
+        if (!corrected || !sameFirm) {
+            events.publishEvent(new QuestionSubjectWithdrawn(row.id()));
+        }
+    }
+
+    private void requireAnnullable(StoredRow row) {
+        ServiceDelivery stored = services.delivery(row.id());
+        if (stored.price() != null) {
+            requireUnpaid(row);
+            money.permission(row.initiative(), stored.day()).require();
+        }
+    }
+
+    private void requireUnpaid(StoredRow row) {
         List<DependentRecords.Dependent> payments = deliveries.payments(row.id()).stream()
                 .map(id -> records.find(Payment.TYPE, id).orElseThrow())
                 .map(it -> new DependentRecords.Dependent(it.type(), it.id(), it.title(), it.path()))
@@ -148,7 +170,5 @@ class ServiceDeliveryCorrections {
         if (!payments.isEmpty()) {
             throw new DependentRecords("problem.delivery-paid", payments);
         }
-        money.announce(row.initiative(), grounds, stored.day(), day);
-        director.changed(row.initiative(), corrected, row.title(), row.page());
     }
 }

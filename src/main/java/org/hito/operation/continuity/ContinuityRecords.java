@@ -52,6 +52,7 @@ class ContinuityRecords implements RecordDeclaration {
                                 table.of(List.of(row.initiative())).stream()
                                         .anyMatch(it -> it.id().equals(row.id()) && !it.added()),
                                 () -> new StateConflict("problem.backing-derived")))
-                .beforeAnnul(row -> coming.cancelTask(row.id()), "operation_coming_end");
+                .beforeAnnul(row -> coming.cancelTask(row.id()))
+                .clearing("operation_coming_end");
     }
 }

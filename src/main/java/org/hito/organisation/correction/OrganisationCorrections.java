@@ -155,7 +155,7 @@ class OrganisationCorrections implements Correctable<OrganisationCorrections.Ent
     }
 
     @Override
-    public void requireUnused(Entry entry) {
+    public void requireAnnullable(Entry entry) {
         UUID[] ids = rows.withDuplicates(entry.id()).toArray(UUID[]::new);
         List<Dependent> found = dependents.of(entry.id(), ids, rows.initiatives(entry.id()));
         if (!found.isEmpty()) {
@@ -164,8 +164,16 @@ class OrganisationCorrections implements Correctable<OrganisationCorrections.Ent
     }
 
     @Override
+    public void requireAnnullableBriefly(Entry entry) {
+        UUID[] ids = rows.withDuplicates(entry.id()).toArray(UUID[]::new);
+        if (dependents.exist(entry.id(), ids, rows.initiatives(entry.id()))) {
+            throw DependentRecords.unnamed();
+        }
+    }
+
+    @Override
     public void annul(Entry entry, String grounds) {
-        requireUnused(entry);
+        requireAnnullable(entry);
         List<Organisation> all = organisations.known(rows.withDuplicates(entry.id()));
         UUID[] ids = all.stream().map(Organisation::id).toArray(UUID[]::new);
         List<UUID> initiatives = rows.initiatives(entry.id());

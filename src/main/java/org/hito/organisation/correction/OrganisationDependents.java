@@ -3,10 +3,10 @@ package org.hito.organisation.correction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.hito.annulment.AnnullableRecordLoader;
 import org.hito.annulment.DependentRecords.Dependent;
 import org.hito.audit.record.Aspect.OrganisationColumn;
-import org.hito.audit.record.RecordType;
 import org.hito.audit.record.RecordTypes;
 import org.hito.identity.erasure.RetentionHolds;
 import org.hito.initiative.TeamAccess;
@@ -24,9 +24,14 @@ import org.springframework.stereotype.Component;
 class OrganisationDependents {
 
     /** A row that refers to the organisation. */
-    record Use(@Nullable UUID id, @Nullable UUID initiative) {}
+    record Use(String type, @Nullable UUID id, @Nullable UUID initiative) {}
 
     private static final int ROWS_PER_COLUMN = 5;
+    private static final String USES =
+            """
+            (SELECT '%s' AS type, (to_jsonb(it) ->> 'id')::uuid AS id, (to_jsonb(it) ->> 'initiative')::uuid AS initiative
+             FROM %s it WHERE it.%s = ANY (:ids) AND ((to_jsonb(it) ->> 'id')::uuid = ANY (:ignored)) IS NOT TRUE LIMIT %d)
+            """;
 
     private final JdbcClient jdbc;
     private final RecordTypes types;
@@ -58,18 +63,9 @@ class OrganisationDependents {
 
     /** @param ids of the organisation and of the duplicates that were merged into it */
     List<Dependent> of(UUID organisation, UUID[] ids, List<UUID> initiatives) {
-        UUID[] own = initiatives.stream().filter(team::readsConfidential).toArray(UUID[]::new);
-        List<Dependent> found = new ArrayList<>();
-        String[] terms = terms(ids);
-        uses.forEach(it -> found.addAll(it.of(organisation, terms, own)));
-        found.addAll(commitments(ids, own));
-        UUID[] ignored = annulled.stream().flatMap(it -> it.of(ids).stream()).toArray(UUID[]::new);
-        for (RecordType<?> type : types.all()) {
-            type.all(OrganisationColumn.class).stream()
-                    .filter(it -> !OrganisationRows.TABLES.contains(it.table()))
-                    .flatMap(it -> rows(it, ids, ignored).stream())
-                    .forEach(it -> found.add(describe(type, it, organisation)));
-        }
+        UUID[] own = readable(initiatives);
+        List<Dependent> found = new ArrayList<>(mentions(organisation, ids, own));
+        rows(ids).forEach(it -> found.add(describe(it, organisation)));
         if (own.length < initiatives.size()) {
             found.add(unnamed(organisation, "organisation.dependent.other-team"));
         }
@@ -77,6 +73,27 @@ class OrganisationDependents {
             found.add(unnamed(organisation, "organisation.dependent.hold"));
         }
         return found.stream().distinct().toList();
+    }
+
+    /** Whether {@link #of} would find any. */
+    boolean exist(UUID organisation, UUID[] ids, List<UUID> initiatives) {
+        UUID[] own = readable(initiatives);
+        return own.length < initiatives.size()
+                || !rows(ids).isEmpty()
+                || !mentions(organisation, ids, own).isEmpty()
+                || hasContactOnHold(ids);
+    }
+
+    private UUID[] readable(List<UUID> initiatives) {
+        return initiatives.stream().filter(team::readsConfidential).toArray(UUID[]::new);
+    }
+
+    private List<Dependent> mentions(UUID organisation, UUID[] ids, UUID[] initiatives) {
+        List<Dependent> found = new ArrayList<>();
+        String[] terms = terms(ids);
+        uses.forEach(it -> found.addAll(it.of(organisation, terms, initiatives)));
+        found.addAll(commitments(ids, initiatives));
+        return found;
     }
 
     private String[] terms(UUID[] ids) {
@@ -114,29 +131,34 @@ class OrganisationDependents {
         return !contacts.isEmpty() && !holds.on(contacts).isEmpty();
     }
 
-    private List<Use> rows(OrganisationColumn column, UUID[] ids, UUID[] ignored) {
-        String sql =
-                """
-                SELECT (to_jsonb(it) ->> 'id')::uuid AS id, (to_jsonb(it) ->> 'initiative')::uuid AS initiative
-                FROM %s it WHERE it.%s = ANY (?) AND ((to_jsonb(it) ->> 'id')::uuid = ANY (?)) IS NOT TRUE LIMIT %d
-                """
-                        .formatted(column.table(), column.column(), ROWS_PER_COLUMN);
-        return jdbc.sql(sql).param(ids).param(ignored).query(Rows.of(Use.class)).list();
+    private List<Use> rows(UUID[] ids) {
+        String sql = types.all().stream()
+                .flatMap(type -> type.all(OrganisationColumn.class).stream()
+                        .filter(it -> !OrganisationRows.TABLES.contains(it.table()))
+                        .map(it -> USES.formatted(type.name(), it.table(), it.column(), ROWS_PER_COLUMN)))
+                .collect(Collectors.joining(" UNION ALL "));
+        return jdbc.sql(sql)
+                .param("ids", ids)
+                .param(
+                        "ignored",
+                        annulled.stream().flatMap(it -> it.of(ids).stream()).toArray(UUID[]::new))
+                .query(Rows.of(Use.class))
+                .list();
     }
 
     /** Even the kind of a record is confidential outside its team: it can reveal a need or a debt. */
-    private Dependent describe(RecordType<?> type, Use use, UUID organisation) {
+    private Dependent describe(Use use, UUID organisation) {
         UUID id = use.id();
         UUID initiative = use.initiative();
         if (id == null || initiative == null || !team.readsConfidential(initiative)) {
             return unnamed(organisation, "organisation.dependent.other");
         }
-        String kind = text("record-type." + type.name(), "audit.record." + type.name(), "organisation.dependent.other");
+        String kind = text("record-type." + use.type(), "audit.record." + use.type(), "organisation.dependent.other");
         return records.types().stream()
                 .flatMap(it -> records.find(it.type(), id).stream())
                 .findFirst()
                 .map(it -> new Dependent(it.type(), id, kind + ": " + it.title(), it.page()))
-                .orElseGet(() -> new Dependent(type.name(), id, kind, "/actors/" + organisation));
+                .orElseGet(() -> new Dependent(use.type(), id, kind, "/actors/" + organisation));
     }
 
     private Dependent unnamed(UUID organisation, String key) {

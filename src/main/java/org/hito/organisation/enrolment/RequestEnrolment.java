@@ -85,7 +85,7 @@ public class RequestEnrolment implements FormCommand<Initiative, Enrolment> {
 
     @Override
     public Permission permission(Initiative initiative) {
-        return enrolments.permission(initiative.id());
+        return enrolments.permission(initiative.id()).and(initiative.status().work());
     }
 
     /** Starts with a firm that could be proposed. */
@@ -112,7 +112,7 @@ public class RequestEnrolment implements FormCommand<Initiative, Enrolment> {
     @Override
     public Enrolment execute(Initiative subject, FormInput input) {
         RequestEnrolmentForm form = input.validate(RequestEnrolmentForm.class, this::noFirm);
-        subject.status().work().require();
+
         UUID initiative = subject.id();
         Organisation firm = firm(form.taxId()).orElseThrow();
         Enrolment made = new Enrolment(

@@ -2,12 +2,10 @@ package org.hito.project.gate;
 
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
-import org.hito.project.assessment.GateDecisions;
+import org.hito.project.register.DecidedProjects;
 import org.hito.project.register.GateDeciders;
 import org.hito.project.register.GateRule;
 import org.hito.project.register.Project;
-import org.hito.project.register.ProjectModels;
-import org.hito.workflow.task.TaskOperations;
 import org.springframework.stereotype.Component;
 
 /** Says who may cancel a project: whoever decides its current gate, or the director where that is the council. */
@@ -16,21 +14,18 @@ class CancellationRule {
 
     private final GateDeciders deciders;
     private final RouteToGateDecider routing;
-    private final GateDecisions decisions;
-    private final TaskOperations tasks;
     private final CurrentUser currentUser;
+    private final DecidedProjects decidedProjects;
 
     CancellationRule(
             GateDeciders deciders,
             RouteToGateDecider routing,
-            GateDecisions decisions,
-            TaskOperations tasks,
-            CurrentUser currentUser) {
+            CurrentUser currentUser,
+            DecidedProjects decidedProjects) {
         this.deciders = deciders;
         this.routing = routing;
-        this.decisions = decisions;
-        this.tasks = tasks;
         this.currentUser = currentUser;
+        this.decidedProjects = decidedProjects;
     }
 
     Permission permission(Project project) {
@@ -39,14 +34,17 @@ class CancellationRule {
 
     GateDeciders.Decider decider(Project project) {
         GateDeciders.Decider usual = deciders.of(project);
-        return usual.rule() != GateRule.DIRECTOR && (routing.isForCouncil(project) || !hasReachedAGate(project))
+        return usual.rule() != GateRule.DIRECTOR && routing.isForCouncil(project)
                 ? deciders.director(project)
-                : usual;
+                : orDirector(usual, project);
     }
 
-    /** An independent decider sees a project only from its first gate in Hito, which an imported one may not have reached. */
-    private boolean hasReachedAGate(Project project) {
-        return decisions.of(project.id()).stream().anyMatch(it -> !it.beforeGate())
-                || tasks.isOpen(project.id().toString(), ProjectModels.DECISIONS);
+    /** An independent decider sees a project only from the first gate that is put to them. Until then the director acts. */
+    GateDeciders.Decider orDirector(GateDeciders.Decider decider, Project project) {
+        boolean seesIt = decider.rule() == GateRule.DIRECTOR
+                || decider.rule() == GateRule.NOBODY_ELSE
+                || decider.people().stream()
+                        .anyMatch(it -> decidedProjects.by(it).contains(project.id()));
+        return seesIt ? decider : deciders.director(project);
     }
 }

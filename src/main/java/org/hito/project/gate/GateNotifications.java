@@ -36,8 +36,12 @@ class GateNotifications {
             tellDirector(project, decision);
         }
         if (decision.outcome() == GateOutcome.KILL) {
-            tellCouncilsThatApproved(project);
+            tellCouncilsThatApproved(project, "project.cancelled");
         }
+    }
+
+    void reopened(Project project) {
+        tellCouncilsThatApproved(project, "project.reopened");
     }
 
     private void tellDirector(Project project, GateDecision decision) {
@@ -59,7 +63,7 @@ class GateNotifications {
     }
 
     /** Without the reasons, because a council reads only what was submitted to it. */
-    private void tellCouncilsThatApproved(Project project) {
+    private void tellCouncilsThatApproved(Project project, String notice) {
         List<String> members = decisions.of(project.id()).stream()
                 .filter(it -> it.outcome() == GateOutcome.GO)
                 .flatMap(it -> Stream.ofNullable(it.item()))
@@ -69,7 +73,7 @@ class GateNotifications {
                 .toList();
         inAppNotifications.put(
                 members,
-                "project.cancelled",
+                notice,
                 Map.of("name", project.name(), "path", "/projects/" + project.id()),
                 project.initiative());
     }

@@ -39,6 +39,7 @@ class ReopenProject implements InputCommand<Project, ReasonRequest, None> {
     private final ReinstateConditions conditions;
     private final Processes processes;
     private final AuditLog auditLog;
+    private final GateNotifications notifications;
 
     ReopenProject(
             Projects projects,
@@ -47,7 +48,8 @@ class ReopenProject implements InputCommand<Project, ReasonRequest, None> {
             ProjectSheets sheets,
             ReinstateConditions conditions,
             Processes processes,
-            AuditLog auditLog) {
+            AuditLog auditLog,
+            GateNotifications notifications) {
         this.projects = projects;
         this.rule = rule;
         this.decisions = decisions;
@@ -55,6 +57,7 @@ class ReopenProject implements InputCommand<Project, ReasonRequest, None> {
         this.conditions = conditions;
         this.processes = processes;
         this.auditLog = auditLog;
+        this.notifications = notifications;
     }
 
     @Override
@@ -77,6 +80,7 @@ class ReopenProject implements InputCommand<Project, ReasonRequest, None> {
         auditLog.record(ProjectAuditWriter.moved(project, "project.reopened")
                 .with("gate", project.gate().name())
                 .with("grounds", grounds));
+        notifications.reopened(project);
         Map<String, Object> facts = Map.of("initiativeId", project.initiative().toString());
         if (cancellation.beforeGate() && project.gate() == Gate.G0) {
             // A chamber's own review may come before the first stage.

@@ -51,7 +51,9 @@ class ReopeningRule {
         Initiative initiative = initiatives.get(project.initiative());
         UUID person = currentUser.person();
         boolean decides = cancellation.get().item() == null
-                ? (cancellation.get().beforeGate() ? cancelling.decider(project) : deciders.of(project))
+                ? (cancellation.get().beforeGate()
+                                ? cancelling.decider(project)
+                                : cancelling.orDirector(deciders.of(project), project))
                         .people()
                         .contains(person)
                 : initiative.body() != null && bodies.chairedBy(person).contains(initiative.body());

@@ -29,7 +29,6 @@ import org.hito.platform.PageOf;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.hito.platform.past.AsOfReader;
-import org.hito.workflow.task.MyTasks;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Component;
@@ -49,9 +48,9 @@ public class ProjectAccess {
     private final InitiativeAccess access;
     private final Team team;
     private final People people;
-    private final MyTasks tasks;
     private final CurrentUser currentUser;
     private final AsOfReader asOfReader;
+    private final DecidedProjects decidedProjects;
 
     ProjectAccess(
             Projects projects,
@@ -62,9 +61,9 @@ public class ProjectAccess {
             InitiativeAccess access,
             Team team,
             People people,
-            MyTasks tasks,
             CurrentUser currentUser,
-            AsOfReader asOfReader) {
+            AsOfReader asOfReader,
+            DecidedProjects decidedProjects) {
         this.asOfReader = asOfReader;
         this.projects = projects;
         this.groups = groups;
@@ -74,8 +73,8 @@ public class ProjectAccess {
         this.access = access;
         this.team = team;
         this.people = people;
-        this.tasks = tasks;
         this.currentUser = currentUser;
+        this.decidedProjects = decidedProjects;
     }
 
     /** Returns the project if the current user may see it. */
@@ -142,7 +141,7 @@ public class ProjectAccess {
 
     /** Returns the projects whose gates the current user decides or decided instead of the director. */
     private Set<UUID> decided() {
-        return asOfReader.now(() -> tasks.projectsInPerson(ProjectModels.GATE));
+        return asOfReader.now(() -> decidedProjects.by(currentUser.person()));
     }
 
     private static boolean seesWork(Sight sight) {

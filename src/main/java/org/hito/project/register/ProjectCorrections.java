@@ -2,6 +2,7 @@ package org.hito.project.register;
 
 import java.util.List;
 import org.hito.annulment.DependentRecords;
+import org.hito.finance.contribution.AnnulledProjectMoney;
 import org.hito.register.Registers;
 import org.hito.register.RowCorrections;
 import org.springframework.context.annotation.Bean;
@@ -13,7 +14,12 @@ class ProjectCorrections {
 
     @Bean
     RowCorrections projectRegister(
-            Registers registers, Projects projects, ProjectAccess access, ProjectRemoval removal) {
+            Registers registers,
+            Projects projects,
+            ProjectAccess access,
+            ProjectRemoval removal,
+            DecidedProjects decided,
+            AnnulledProjectMoney money) {
         return registers
                 .corrections("project")
                 .titledBy("it.name")
@@ -23,7 +29,11 @@ class ProjectCorrections {
                 .writableBy(row -> access.permissionToCorrect(projects.get(row.id())))
                 .form("propose-project", "name", "summary")
                 .parts(ProjectRemoval.PARTS.toArray(String[]::new))
-                .keptBy(row -> requireUndecided(projects.get(row.id())))
+                .keptBy(row -> {
+                    requireUndecided(projects.get(row.id()), decided);
+                    money.requireNoPledge(row.id());
+                })
+                .clearing("contribution")
                 .announcedBy((row, columns, grounds) -> {
                     if (columns.isEmpty()) {
                         removal.prepare(row.id(), grounds);
@@ -32,9 +42,10 @@ class ProjectCorrections {
     }
 
     /** Gates that an imported project has passed elsewhere count too. */
-    private static void requireUndecided(Project project) {
-        if (project.gate() != Gate.G0 || project.status() != ProjectStatus.ACTIVE || project.recycled()) {
-            throw new DependentRecords("problem.project-decided", List.of());
+    private static void requireUndecided(Project project, DecidedProjects decided) {
+        if (project.gate() != Gate.G0 || !project.running() || decided.contains(project.id())) {
+            throw new DependentRecords(
+                    project.running() ? "problem.project-decided" : "problem.project-ended-kept", List.of());
         }
     }
 }

@@ -101,6 +101,11 @@ class IndicatorApproval implements CorrectionApproval {
         return ask(indicator, IndicatorChange.annulment(indicator, grounds, currentUser.person()));
     }
 
+    @Override
+    public void requireNothingPending(StoredRow row) {
+        requireNothingPending(indicators.ofTask(row.id()));
+    }
+
     private void requireNothingPending(Indicator indicator) {
         if (baselines.pending(indicator.id()).isPresent()) {
             throw new StateConflict("problem.baseline-change-pending", indicator.name());

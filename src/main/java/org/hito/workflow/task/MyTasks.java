@@ -193,10 +193,13 @@ public class MyTasks {
         return ids.isEmpty() ? Set.of() : table.forAny(ids, audience.of(currentUser.person()));
     }
 
-    /** Returns the projects that have or had a task of this process addressed to the current user by name, not by role. */
-    public Set<UUID> projectsInPerson(String process) {
-        return table.projects(process, Audience.key(Audience.OWNER, currentUser.person()));
+    /** Returns the projects that have or had a task of this process addressed to the person by name, not by role. */
+    public List<ProjectTasks> projectsInPerson(String process, UUID person) {
+        return table.projects(process, Audience.key(Audience.OWNER, person));
     }
+
+    /** @param withdrawn whether all of those tasks were cancelled */
+    public record ProjectTasks(UUID project, boolean withdrawn) {}
 
     LoadedTask load(String id) {
         UUID person = currentUser.person();

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.platform.AsOfTime;
 import org.hito.platform.RequestCache;
+import org.hito.platform.Rows;
 import org.hito.workflow.engine.DeployedForms.DeployedForm;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.RowMapper;
@@ -430,15 +431,15 @@ class TaskTable {
                 .list();
     }
 
-    Set<UUID> projects(String process, String key) {
+    List<MyTasks.ProjectTasks> projects(String process, String key) {
         return RequestCache.read(new ProjectsOf(process, key), () -> jdbc.sql(
                         """
-                                SELECT DISTINCT a.project FROM inbox_audience a JOIN inbox_task t ON t.id = a.task
-                                WHERE a.key = ? AND a.process = ? AND a.project IS NOT NULL AND t.state <> 'CANCELLED'
-                                """)
+                        SELECT a.project, bool_and(t.state = 'CANCELLED') AS withdrawn FROM inbox_audience a JOIN inbox_task t ON t.id = a.task
+                        WHERE a.key = ? AND a.process = ? AND a.project IS NOT NULL GROUP BY a.project
+                        """)
                 .params(key, process)
-                .query(UUID.class)
-                .set());
+                .query(Rows.of(MyTasks.ProjectTasks.class))
+                .list());
     }
 
     private record ProjectsOf(String process, String key) {}

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.council.rule.Vote;
 import org.hito.council.session.SessionClient;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
@@ -155,9 +156,13 @@ class TeamChangesTest extends AuditedCommandsCheck {
     @ValueSource(booleans = {true, false})
     void aSecretaryWhoLeavesLosesTheSessionThatSheConvened(boolean byRole) {
         UUID secretary = joined("SECRETARY");
+        scene.workUntilNothingWaits(stage);
+        String round = "/api/rounds/"
+                + api.get(secretary, "/api/rounds").at("/items/0/id").asString();
         ObjectNode form =
                 sessions.filled(secretary, scene.initiative(stage).body()).put("secretary", username(secretary));
         form.putArray("others").addObject().put("title", "Informe").put("text", "Aprobar el informe de gestión");
+        form.putArray("items").add(api.get(secretary, round).at("/item/id"));
         String session = sessions.convened(secretary, form);
 
         if (byRole) {
@@ -167,11 +172,36 @@ class TeamChangesTest extends AuditedCommandsCheck {
         }
 
         api.call(404, secretary, "GET " + session, null);
+        api.call(404, secretary, "GET " + round, null);
+        assertThat(api.get(secretary, "/api/rounds").path("items")).isEmpty();
         assertThat(api.get(secretary, "/api/sessions").path("items")).isEmpty();
         assertThat(sessions.tasks(secretary)).isEmpty();
         assertThat(api.page(secretary, "/inbox")).contains("Usted ya no hace parte del equipo");
         assertThat(api.page(scene.chair(stage), session.replace("/api", ""))).contains("ya no ejerce la secretaría");
         assertThat(api.page(scene.chair(stage), "/inbox")).contains("quedó sin secretaría");
+    }
+
+    @Test
+    void aFormerChairReadsTheirVoteWithoutLinksToTheInitiative() {
+        UUID chair = scene.chair(stage);
+        scene.workUntilNothingWaits(stage);
+        scene.council(stage, Vote.APPROVE);
+        String round =
+                "/rounds/" + api.get(chair, "/api/rounds").at("/items/0/id").asString();
+        String page = "/initiatives/" + stage.initiative();
+        assertThat(api.page(chair, round)).contains(page + "/dossier");
+        String body = "/api/bodies/" + scene.initiative(stage).body();
+
+        api.call(
+                200,
+                admin,
+                "PUT " + body + "/seats/"
+                        + api.get(admin, body).at("/seats/0/seat").asString() + "/holder",
+                Map.of("person", username(scene.person("successor", null))));
+
+        assertThat(api.page(chair, round))
+                .contains("no tiene acceso a este documento")
+                .doesNotContain(page);
     }
 
     @Test

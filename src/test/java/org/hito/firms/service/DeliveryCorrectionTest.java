@@ -14,12 +14,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ApplicationContext;
+import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** The rules for correcting services and their deliveries. */
 @HitoTest
 class DeliveryCorrectionTest {
 
     private static final String DELIVERY = "delivery";
+    private static final String REMINDER = "Recordar un pago";
 
     @Autowired
     ApplicationContext beans;
@@ -109,6 +111,42 @@ class DeliveryCorrectionTest {
         String annul = "POST /api/records/delivery/" + delivery + "/annul";
         scene.api.call(409, scene.member("PROFESSIONAL"), annul, Map.of("grounds", MoneyScene.GROUNDS));
         scene.annul(200, DELIVERY, delivery);
+    }
+
+    @Test
+    void aReminderEndsWhenItsDeliveryMovesToAnotherFirmOrIsAnnulled() {
+        String delivery = deliver(ServiceSample.register(scene, "Curso", "CHARGED"), firm, scene.today);
+        remind(delivery);
+
+        scene.correct(200, DELIVERY, delivery, "firm", scene.firm("Hilos"));
+        assertThat(scene.get("/api/tasks").toString()).doesNotContain(REMINDER);
+
+        remind(delivery);
+        scene.annul(200, DELIVERY, delivery);
+        assertThat(scene.get("/api/tasks").toString()).doesNotContain(REMINDER);
+    }
+
+    @Test
+    void aReminderThatHasLostItsDeliveryCanBeWithdrawnOnAPage() {
+        String reminder = remind(deliver(ServiceSample.register(scene, "Curso", "CHARGED"), firm, scene.today));
+        beans.getBean(JdbcClient.class)
+                .sql("UPDATE business_question SET subject = gen_random_uuid() WHERE id = ?::uuid")
+                .param(reminder)
+                .update();
+        assertThat(scene.page("/initiatives/" + scene.stage.initiative() + "/needs"))
+                .contains(reminder);
+
+        scene.api.call(204, scene.stage.director(), "DELETE " + scene.path() + "/needs/questions/" + reminder, null);
+
+        assertThat(scene.get("/api/tasks").toString()).doesNotContain(REMINDER);
+    }
+
+    private String remind(String delivery) {
+        String reminder = scene.post(201, "/api/charges/" + delivery + "/reminders", Map.of())
+                .path("id")
+                .asString();
+        assertThat(scene.get("/api/tasks").toString()).contains(REMINDER);
+        return reminder;
     }
 
     private String deliver(String service, String to, LocalDate day) {

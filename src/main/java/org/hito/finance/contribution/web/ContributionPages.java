@@ -57,6 +57,7 @@ class ContributionPages {
         Map<String, String> names = documents.views(contribution.initiative(), files).stream()
                 .collect(Collectors.toMap(it -> it.id().toString(), DocumentView::name));
         model.addAttribute("told", contributionJson);
+        model.addAttribute("pledge", contribution);
         model.addAttribute("files", names);
         model.addAttribute(
                 "annulment",

@@ -120,6 +120,7 @@ class ChargePages {
         Map<String, String> names = documents.views(charge.initiative(), files).stream()
                 .collect(Collectors.toMap(it -> it.id().toString(), DocumentView::name));
         model.addAttribute("told", chargeJson);
+        model.addAttribute("charge", charge);
         model.addAttribute("files", names);
         model.addAttribute("annulled", charges.annulledPayments(charge));
         model.addAttribute(
