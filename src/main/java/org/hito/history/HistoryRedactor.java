@@ -236,12 +236,17 @@ class HistoryRedactor {
                         entry.event().startsWith("task.") ? ANSWERS : allBut(STAGE_AND_TOTALS, data),
                         Map.of());
             }
-            if (isRecall(entry) && isRecused(data)) {
+            if (isRecall(entry) && mayBeRecused(data)) {
                 return without(entry, data, GROUNDS);
             }
             boolean draft = sight == Sight.BODY
                     && (entry.seq() > submitted || closed.cover(entry.at()) || isUnsubmittedFile(entry, data));
             return draft ? without(entry, data, drafted(entry.event())) : entry;
+        }
+
+        /** The recall of a new baseline does not name its matter. The entry of its round has the same reasons. */
+        private boolean mayBeRecused(Map<String, @Nullable Object> data) {
+            return data.containsKey("item") || data.containsKey("round") ? isRecused(data) : sight == Sight.BODY;
         }
 
         /** Why a submission was taken back says something about its content. */
@@ -332,7 +337,7 @@ class HistoryRedactor {
                 closed,
                 open,
                 shown,
-                this::isRecusedFrom,
+                recusalsOf(reader),
                 submittedFiles(initiative.id()),
                 withdrawnFiles(Set.of(initiative.id())),
                 types::readRule);
@@ -370,14 +375,15 @@ class HistoryRedactor {
                                 closed.getOrDefault(id, RestrictedDocuments.NONE),
                                 open,
                                 shown,
-                                this::isRecusedFrom,
+                                recusalsOf(reader),
                                 submittedFiles(id),
                                 withdrawn,
                                 types::readRule)));
     }
 
-    private boolean isRecusedFrom(UUID item) {
-        return !roundAccess.recusedFrom(List.of(item)).isEmpty();
+    /** Names the reader, because a proof is written on a thread on which nobody is signed in. */
+    private Predicate<UUID> recusalsOf(UUID reader) {
+        return item -> roundAccess.isRecused(reader, item);
     }
 
     /** Loaded only when a council member reads an entry about a file. */

@@ -120,6 +120,15 @@ class ReadRulesTest {
         return glance(sight).cut(entry).toString().contains(SECRET);
     }
 
+    @Test
+    void aRecallThatNamesNoMatterHidesItsReasonsFromTheCouncil() {
+        HistoryEntry recall =
+                entry("results.baseline-change-recalled", Map.of("indicator", "Empleo", "grounds", "Cifra errada"));
+
+        assertThat(glance(Sight.BODY).cut(recall).data()).containsOnlyKeys("indicator");
+        assertThat(glance(Sight.TEAM).cut(recall)).isEqualTo(recall);
+    }
+
     /** A reader for whom everything has been submitted, so that nothing is hidden as a draft. */
     private Visibility glance(Sight sight) {
         return new Visibility(

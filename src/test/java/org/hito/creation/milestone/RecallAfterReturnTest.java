@@ -6,9 +6,14 @@ import static org.assertj.core.api.Assertions.tuple;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Predicate;
+import org.hito.audit.AuditStream;
+import org.hito.audit.History;
+import org.hito.audit.HistoryEntry;
 import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.history.InitiativeHistory;
 import org.hito.testing.Api;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
@@ -82,6 +87,21 @@ class RecallAfterReturnTest {
             assertThat(api.get(member, "/api" + path).toString()).as(path).doesNotContain(GROUNDS);
             assertThat(api.page(member, path)).as(path).doesNotContain(GROUNDS);
         }
+    }
+
+    @Test
+    void aMembersProofIsRedactedWithoutASignedInUser(
+            @Autowired InitiativeHistory readable, @Autowired History history) {
+        UUID member = scene.chair(stage);
+        api.call(200, member, "POST /api" + round() + "/recusals", Map.of("grounds", "Soy socia de Telares"));
+        recall();
+        AuditStream stream = AuditStream.initiative(stage.initiative());
+
+        Predicate<HistoryEntry> disclosed = scene.as(member, () -> readable.fullyReadableTest(stage.initiative()));
+
+        assertThat(disclosed)
+                .rejects(history.entry(stream, history.last(stream, MilestoneRecords.RECALLED))
+                        .orElseThrow());
     }
 
     private String round() {
