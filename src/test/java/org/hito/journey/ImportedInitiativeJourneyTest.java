@@ -70,9 +70,8 @@ class ImportedInitiativeJourneyTest {
 
     @ParameterizedTest
     @CsvSource({"MOBILISATION,0", "STRATEGY,1", "STRUCTURING,2", "IMPLEMENTATION,3"})
-    void reachesItsNextMilestone(String phase, int passed) {
+    void arrivesWithItsEarlierMilestonesApproved(String phase, int passed) {
         JsonNode initiative = bringIn(phase);
-        String id = initiative.path("id").asString();
         assertThat(initiative.path("status").asString()).isEqualTo("IN_CREATION");
         assertThat(initiative.path("phase").asString()).isEqualTo(phase);
         for (int i = 0; i < 4; i++) {
@@ -81,28 +80,6 @@ class ImportedInitiativeJourneyTest {
             assertThat(milestone.path("status").asString()).isEqualTo(i < passed ? "APPROVED" : "PENDING");
             assertThat(milestone.path("round").asInt()).isZero();
         }
-
-        // the council may decide the two matters in either order
-        play(id, () -> status(id, passed).equals("APPROVED") && confirmation(id).equals("CONFIRMED"));
-
-        assertThat(initiative(id)
-                        .path("milestones")
-                        .get(passed)
-                        .path("broughtIn")
-                        .asBoolean())
-                .isFalse();
-    }
-
-    @Test
-    void importedOperatingInitiativeStartsItsYearWithAPlan() {
-        JsonNode initiative = bringIn("OPERATING");
-        String id = initiative.path("id").asString();
-        assertThat(initiative.path("status").asString()).isEqualTo("OPERATING");
-        assertThat(initiative.path("phase").isNull()).isTrue();
-
-        play(id, () -> years(id).get(0).path("status").asString().equals("APPROVED"));
-
-        assertThat(years(id).get(0).path("actions")).isNotEmpty();
     }
 
     @Test

@@ -43,7 +43,8 @@ final class AccessInvariants {
 
     private void assertHasLeft(String person, String initiative) {
         List<String> paths = new ArrayList<>(List.of("/initiatives/" + initiative));
-        chamber.all("/initiatives/" + initiative + "/requests")
+        chamber.all("/initiatives/" + initiative + "/requests").stream()
+                .filter(it -> !hasSessionOn(person, it))
                 .forEach(it -> paths.add("/requests/" + text(it, "/id")));
         chamber.all("/projects?initiative=" + initiative).stream()
                 .filter(it -> !isGateDecider(person, it))
@@ -54,6 +55,11 @@ final class AccessInvariants {
         assertThat(Tasks.of(chamber, person))
                 .as("tasks of %s, who has left", person)
                 .noneMatch(is("/initiative/id", initiative));
+    }
+
+    /** A session's secretary reads what its agenda puts to the council, whichever initiative asks. */
+    private boolean hasSessionOn(String person, JsonNode request) {
+        return chamber.client.get(person, "/sessions?limit=100").text().contains(text(request, "/reference"));
     }
 
     private boolean isGateDecider(String person, JsonNode project) {

@@ -42,6 +42,11 @@ record Area(String name, List<Operation> operations) {
                 .toList();
     }
 
+    /** The most operations in a row. Much happens in a session within one day. */
+    int longestVisit() {
+        return name.equals("sessions") ? 10 : 4;
+    }
+
     Operation pick(Chamber chamber) {
         return chamber.pick(operations.stream()
                 .flatMap(it -> Collections.nCopies(it.weight, it).stream())

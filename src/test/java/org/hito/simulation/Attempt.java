@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -76,6 +77,9 @@ final class Attempt {
         assertThat(offered && List.of(403, 404, 409).contains(reply.status()))
                 .as("Hito offered '%s' and then refused it", operation.offer)
                 .isFalse();
+        if (List.of(403, 409).contains(reply.status()) && asksOnlyForReasons(input)) {
+            checkNotOffered(path);
+        }
         if (!reply.succeeded() || operation.next == null) {
             return reply;
         }
@@ -184,6 +188,19 @@ final class Attempt {
                 "/id");
     }
 
+    /** With other input, a refusal may depend on what was typed. */
+    private static boolean asksOnlyForReasons(@Nullable Object input) {
+        return input instanceof Map<?, ?> fields && fields.keySet().equals(Set.of("grounds"));
+    }
+
+    private void checkNotOffered(String command) {
+        String parent = command.substring(0, command.lastIndexOf('/'));
+        Stream.concat(
+                        Stream.of(parent).filter(it -> it.startsWith("/records/")),
+                        pages().stream().filter(it -> command.startsWith(it + "/")))
+                .forEach(it -> new PageInvariant(chamber).checkNotOffered(person(), it, command));
+    }
+
     private boolean isOffered() {
         String first = VARIABLE.matcher(operation.route)
                 .results()
@@ -225,9 +242,12 @@ final class Attempt {
     private List<JsonNode> candidates(String name) {
         Subject subject = Subject.named(name);
         JsonNode list = subject.list().startsWith("/")
-                ? chamber.client.get(Chamber.AUDITOR, fill(subject.list())).body()
+                ? chamber.client
+                        .get(Subject.isHiddenFromAuditor(name) ? person() : Chamber.AUDITOR, fill(subject.list()))
+                        .body()
                 : subject(subject.list());
-        return Chamber.ordered(list.at(subject.items()).valueStream());
+        JsonNode items = list.at(subject.items());
+        return items.isArray() ? Chamber.ordered(items.valueStream()) : List.of();
     }
 
     private String names() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Clock;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -24,7 +25,7 @@ final class Chamber {
     static final String ADMIN = "admin";
 
     /** Ids and hashes differ between two runs of one seed. */
-    private static final Pattern RANDOM_PART = Pattern.compile("[0-9a-f-]{32,}");
+    static final Pattern RANDOM_PART = Pattern.compile("[0-9a-f-]{32,}");
 
     /** A record that somebody has entered with this form. */
     record Entered(String type, String id, String person, JsonNode form) {}
@@ -33,6 +34,9 @@ final class Chamber {
     final Random random;
     final Clock clock;
     final List<Entered> entered = new ArrayList<>();
+
+    /** What the form of each task showed before somebody saved a draft of it. */
+    final Map<String, JsonNode> beforeDrafts = new HashMap<>();
 
     private boolean careful;
     private int serial;

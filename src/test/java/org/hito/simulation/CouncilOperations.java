@@ -22,9 +22,7 @@ final class CouncilOperations {
 
     static final List<Operation> VOTES = List.of(
             onOpenRound("/recall", Who.DIRECTOR).grounds().weight(8),
-            onOpenRound("/adjourn", Who.CHAIR)
-                    .with(CouncilOperations::maybeUntil)
-                    .offeredAs("adjourn"),
+            onOpenRound("/adjourn", Who.CHAIR).groundsAndMaybeUntil(25, 60).offeredAs("adjourn"),
             post(ROUND + "/resume")
                     .by(Who.CHAIR)
                     .where("round", is("/status", "HELD"))
@@ -66,7 +64,11 @@ final class CouncilOperations {
                             .grounds()),
             post(ROUND + "/reopen")
                     .by(Who.CHAIR)
-                    .where("round", is("/status", "CLOSED").and(is("/item/kind", "STRATEGIC")))
+                    .where(
+                            "round",
+                            is("/status", "CLOSED")
+                                    .and(is("/item/kind", "STRATEGIC"))
+                                    .and(it -> !it.at("/item/initiative").isObject()))
                     .grounds()
                     .offeredAs("reopen"),
             post("/items/{round/item/id}/propose").where("round", OPEN),
@@ -75,6 +77,7 @@ final class CouncilOperations {
                     .by(Who.CHAIR)
                     .with(it -> Map.of("date", it.chamber.day(30), "grounds", it.grounds())),
             post("/opinions/{opinion}/close")
+                    .essential()
                     .by(Who.DIRECTOR)
                     .where("opinion", is("/closedAt", ""))
                     .grounds()
@@ -82,7 +85,7 @@ final class CouncilOperations {
             post("/conditions/{condition}/extend")
                     .by(Who.CHAIR)
                     .with(it -> Map.of("until", it.chamber.day(45), "grounds", it.grounds())),
-            post("/conditions/{condition}/ask").by(Who.DIRECTOR).with(CouncilOperations::maybeUntil),
+            post("/conditions/{condition}/ask").by(Who.DIRECTOR).groundsAndMaybeUntil(25, 60),
             post("/conditions/{condition}/waive").by(Who.CHAIR).grounds().offeredAs("waive"));
 
     static final List<Operation> BODIES = List.of(
@@ -99,7 +102,8 @@ final class CouncilOperations {
                     .where(
                             "body",
                             ACTIVE.and(is("/kind", "PROMOTER_COUNCIL"))
-                                    .and(it -> it.path("seats").size() < 3 || !hasChair(it)))
+                                    .and(it -> it.path("seats").size() < 3 || !hasChair(it))
+                                    .or(ACTIVE.and(it -> it.path("seats").isEmpty())))
                     .with(CouncilOperations::newSeat)
                     .remedy(),
             onBody(put(SEAT + "/holder")).with(CouncilOperations::newHolder),
@@ -111,17 +115,25 @@ final class CouncilOperations {
                     .remedy(),
             onBody(delete(SEAT + "/holder")),
             onBody(put(SEAT + "/substitute")).with(it -> Map.of("person", outsider(it))),
-            onBody(delete(SEAT + "/substitute"))
-                    .where("seat", is("/substitute", "").negate()),
+            onBody(put(SEAT + "/substitute"))
+                    .with(it -> Map.of("person", outsider(it)))
+                    .then(delete(SEAT + "/substitute")),
             onBody(post(SEAT + "/rename")).with(it -> Map.of("institution", it.chamber.unique("Gremio"))),
             onBody(post(SEAT + "/retire")).grounds(),
             onBody(post(BODY + "/rename")).with(it -> Map.of("name", it.chamber.unique("Consejo"))),
             onBody(post(BODY + "/retire")).grounds(),
-            post(BODY + "/reinstate").by(Who.ADMIN).where("body", ACTIVE.negate()),
+            post(BODY + "/reinstate")
+                    .by(Who.ADMIN)
+                    .where("body", ACTIVE.negate())
+                    .essential()
+                    .remedy(),
             onBody(put(BODY + "/settings")).with(it -> rule(it.chamber)).weight(3),
             onBody(post(BODY + "/rules")).with(it -> Map.of("from", it.chamber.day(10), "settings", rule(it.chamber))),
             onBody(post(BODY + "/rule/wait-for-all-present")),
-            post(BODY + "/choices").by(Who.CHAIR).where("body", ACTIVE).form("ask-to-choose?about={body}"));
+            post(BODY + "/choices")
+                    .by(Who.CHAIR)
+                    .where("body", ACTIVE)
+                    .form("ask-to-choose?about={body}", it -> Map.of("about", "OTHER")));
 
     private CouncilOperations() {}
 
@@ -133,19 +145,16 @@ final class CouncilOperations {
         return operation.by(Who.ADMIN).where("body", ACTIVE);
     }
 
-    private static Object maybeUntil(Attempt attempt) {
-        return attempt.chamber.chance(50)
-                ? Map.of("grounds", attempt.grounds())
-                : Map.of("grounds", attempt.grounds(), "until", attempt.chamber.day(attempt.chamber.between(25, 60)));
-    }
-
     private static boolean hasChair(JsonNode body) {
         return body.path("seats").valueStream().anyMatch(is("/position", "CHAIR"));
     }
 
     private static Object newSeat(Attempt attempt) {
         return Map.of(
-                "institution", attempt.chamber.unique("Entidad"),
+                "institution",
+                        attempt.fill("{body/kind}").equals("ADVISORY_COUNCIL")
+                                ? attempt.chamber.pick(Answers.FIRMS)
+                                : attempt.chamber.unique("Entidad"),
                 "position", hasChair(attempt.subject("body")) ? "MEMBER" : "CHAIR",
                 "sector", attempt.chamber.oneOf("PUBLIC", "PRIVATE"));
     }

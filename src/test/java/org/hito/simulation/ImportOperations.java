@@ -56,7 +56,8 @@ final class ImportOperations {
                                     true))
                             .then(post("/actor-imports/{last/id}/confirm").with(it -> Map.of())))
                     .creates("import"),
-            firms().then(post("/actor-imports/{last/id}/corrections").with(it -> Map.of("take", List.of()))),
+            firms().then(post("/actor-imports/{last/id}/corrections")
+                    .with(it -> Map.of("take", List.of(Map.of("line", 2, "columns", List.of("NAME", "SIZE")))))),
             firms().then(delete("/actor-imports/{last/id}")),
             post(ONE + "/measurements/file").with(it -> csv(measurement(it))),
             post(ONE + "/measurements/preview")
@@ -75,7 +76,7 @@ final class ImportOperations {
                 .with(it -> csv("Nombre;NIT;Tipo de actor;Tamaño;Municipio\n%s;%s;Empresa;%s;Manizales"
                         .formatted(
                                 it.chamber.unique("Confecciones"),
-                                901_000_000 + it.chamber.between(1, 20),
+                                901_000_000 + it.chamber.between(1, 4),
                                 it.chamber.oneOf("Mediana", "Pequeña"))));
     }
 

@@ -38,12 +38,16 @@ final class InitiativeOperations {
                     .form("bring-in-initiative", it -> Map.of("phase", phaseOfArrival(it.chamber)))
                     .weight(2),
             onArrival("/ask", "OPEN", "REFUSED").remedy(),
-            onArrival("/correction", "OPEN", "ASKED", "REFUSED").form("correct-arrival?initiative={initiative}"),
+            onArrival("/correction", "OPEN", "ASKED", "REFUSED")
+                    .form(
+                            "correct-arrival?initiative={initiative}",
+                            it -> Map.of(
+                                    "phase", phaseOfArrival(it.chamber), "decidedByM1", it.chamber.unique("Junta"))),
             onArrival("/minutes", "ASKED", "CONFIRMED").form("record-minutes?initiative={initiative}"),
             onArrival("/study", "OPEN", "ASKED", "CONFIRMED")
                     .where("initiative", IN_CREATION)
                     .form("attach-study?initiative={initiative}", it -> Map.of("finishedOn", it.chamber.day(-800))),
-            post(ONE + "/hold").by(Who.DIRECTOR).with(InitiativeOperations::hold),
+            post(ONE + "/hold").by(Who.DIRECTOR).groundsAndMaybeUntil(2, 30),
             post(ONE + "/resume")
                     .by(Who.DIRECTOR)
                     .where("initiative", is("/status", "ON_HOLD"))
@@ -53,11 +57,11 @@ final class InitiativeOperations {
                     .remedy(),
             post(ONE + "/withdraw")
                     .by(Who.DIRECTOR)
-                    .when(it -> it.chamber.chance(15))
+                    .when(it -> it.chamber.chance(3))
                     .grounds(),
             post(ONE + "/trial")
                     .by(Who.DIRECTOR)
-                    .when(it -> it.chamber.chance(15))
+                    .when(it -> it.chamber.chance(3))
                     .grounds(),
             post(ONE + "/plan/preview")
                     .by(Who.DIRECTOR)
@@ -69,9 +73,12 @@ final class InitiativeOperations {
                     .where("initiative", IN_CREATION)
                     .with(it -> Map.of("data", it.answers(ONE + "/dossier/{section}/correction", Map.of())))
                     .weight(2),
-            post(ONE + "/council")
-                    .by(Who.ADMIN)
-                    .with(it -> Map.of("council", otherCouncil(it), "grounds", it.grounds())),
+            changeCouncil(),
+            changeCouncil()
+                    .where(
+                            "initiative",
+                            is("/body", "").and(is("/status", "CLOSED").negate()))
+                    .remedy(),
             post(ONE + "/region-changes").by(Who.DIRECTOR));
 
     static final List<Operation> YEARS = List.of(
@@ -87,12 +94,10 @@ final class InitiativeOperations {
                     .with(InitiativeOperations::progress)
                     .then(post(ACTION).with(InitiativeOperations::progress))
                     .weight(3),
-            delete(ACTION + "/link")
+            post(ACTION + "/link")
                     .where("initiative", OPERATING)
                     .where("year", APPROVED)
-                    .where("action", it -> !it.path("waitsFor").isEmpty())
-                    .weight(2)
-                    .then(post(ACTION + "/link")),
+                    .then(delete(ACTION + "/link")),
             post(ONE + "/communications")
                     .where("initiative", OPERATING)
                     .form("record-communication?initiative={initiative}")
@@ -166,6 +171,12 @@ final class InitiativeOperations {
         return open == 0 || attempt.chamber.chance(open == 1 ? 40 : open == 2 ? 10 : 2);
     }
 
+    private static Operation changeCouncil() {
+        return post(ONE + "/council")
+                .by(Who.ADMIN)
+                .with(it -> Map.of("council", otherCouncil(it), "grounds", it.grounds()));
+    }
+
     private static Operation onArrival(String command, String... confirmation) {
         return post(ONE + "/arrival" + command).by(Who.DIRECTOR).when(it -> is("/confirmation", confirmation)
                 .test(it.chamber
@@ -176,12 +187,6 @@ final class InitiativeOperations {
 
     private static String phaseOfArrival(Chamber chamber) {
         return chamber.oneOf("MOBILISATION", "STRATEGY", "STRUCTURING", "IMPLEMENTATION", "OPERATING");
-    }
-
-    private static Object hold(Attempt attempt) {
-        return attempt.chamber.chance(50)
-                ? Map.of("grounds", attempt.grounds())
-                : Map.of("grounds", attempt.grounds(), "until", attempt.chamber.day(attempt.chamber.between(2, 30)));
     }
 
     private static Object newDate(Attempt attempt) {
@@ -196,6 +201,8 @@ final class InitiativeOperations {
         return attempt.chamber.chance(50)
                 ? Map.of("progress", attempt.chamber.between(0, 4) * 25)
                 : Map.of(
+                        "progress",
+                        attempt.subject("action").path("progress"),
                         "end",
                         attempt.chamber.day(attempt.chamber.between(1, 90)),
                         "following",

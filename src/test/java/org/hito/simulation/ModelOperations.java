@@ -16,6 +16,8 @@ final class ModelOperations {
     private static final String RELEASE = "/model-releases/{release}";
     private static final String MIGRATION = "/initiatives/{initiative}/migration";
     private static final Predicate<JsonNode> ACTIVE = is("/status", "ACTIVE");
+    private static final Predicate<JsonNode> LEFT_BEHIND =
+            is("/initiatives", "0").negate().and(is("/status", "SUPERSEDED"));
 
     /** Checking and deploying a release takes seconds. */
     private static final int MOST_NEW_RELEASES = 2;
@@ -58,11 +60,11 @@ final class ModelOperations {
                     .essential(),
             post(RELEASE + "/migration/rehearsal")
                     .by(Who.ADMIN)
-                    .where("release", is("/initiatives", "0").negate().and(is("/status", "SUPERSEDED")))
+                    .where("release", LEFT_BEHIND)
                     .weight(2),
             post(RELEASE + "/migration")
                     .by(Who.ADMIN)
-                    .where("release", is("/status", "SUPERSEDED"))
+                    .where("release", LEFT_BEHIND)
                     .with(it -> Map.of("skipped", skipped(it), "grounds", it.grounds()))
                     .weight(2));
 
@@ -79,7 +81,7 @@ final class ModelOperations {
             .then(post("/engine/external-task/{last/0/id}/complete")
                     .when(it -> !it.subject("last").isEmpty())
                     .with(it -> Map.of("workerId", "erp")))
-            .remedy());
+            .repeatedRemedy());
 
     static final List<Operation> SETTINGS = List.of(
             setting("GATES_BY_TWO", "ON", "OFF"),

@@ -24,7 +24,7 @@ final class NotSimulated {
                     "each takes seconds, and gives the same draft as an upload"),
             Map.entry("/task-groups(/.*)?", "generated models assign their steps to roles only"),
             Map.entry(
-                    "/firm/.*|/contacts/.*|/actors/\\{}/(contacts|earlier-contacts/erase)|/initiatives/\\{}/agreement/signatures/\\{}|/charges/\\{}/reminders",
+                    "/firm/.*|/contacts/.*|/actors/\\{}/(contacts|earlier-contacts/erase)|/initiatives/\\{}/agreement/signatures/\\{}",
                     "firms act through mailed links and accounts, and the simulation has no mail server"),
             Map.entry(
                     "/initiatives/brought-in/file",

@@ -30,6 +30,7 @@ final class Operation {
     String creates = "";
     boolean essential;
     boolean remedy;
+    boolean repeated;
 
     @Nullable
     Operation next;
@@ -91,6 +92,12 @@ final class Operation {
         return with(attempt -> Map.of("grounds", attempt.grounds()));
     }
 
+    Operation groundsAndMaybeUntil(int leastDays, int mostDays) {
+        return with(it -> it.chamber.chance(50)
+                ? Map.of("grounds", it.grounds())
+                : Map.of("grounds", it.grounds(), "until", it.chamber.day(it.chamber.between(leastDays, mostDays))));
+    }
+
     /** @param form its id and query, such as {@code record-receipt?about={contribution}} */
     Operation form(String form) {
         return form(form, attempt -> Map.of());
@@ -129,6 +136,12 @@ final class Operation {
     Operation remedy() {
         remedy = true;
         return this;
+    }
+
+    /** A remedy whose route names no record, so it is applied until it finds nothing to do. */
+    Operation repeatedRemedy() {
+        repeated = true;
+        return remedy();
     }
 
     /** This operation and those that follow it. */

@@ -17,10 +17,11 @@ record PageInvariant(Chamber chamber) {
 
     private static final Pattern FORM = Pattern.compile("(?s)<form\\s.*?</form>");
     private static final Pattern DOWNLOAD = Pattern.compile("\\.(pdf|zip|xlsx|csv|ics)|export|^/api/");
-    private static final Pattern ID = Pattern.compile("[0-9a-f-]{32,}");
+
     private static final int LINKS_FOLLOWED = 2;
 
     void check(String person, String path) {
+
         Reply page = chamber.client.page(person, path);
         int status = chamber.client.get(person, path).status();
         // The administrator reads only names in the API, and has no page for them.
@@ -30,28 +31,56 @@ record PageInvariant(Chamber chamber) {
         assertThat(page.status())
                 .as("the page %s for %s, who can read it in the API", path, person)
                 .isEqualTo(200);
-        String main =
-                page.text().substring(page.text().indexOf("<main"), page.text().indexOf("</main>"));
-        List<String> links = tags(main, "a")
+
+        List<String> links = tags(main(page), "a")
                 .map(it -> attribute(it, "href").replaceFirst("#.*", ""))
                 .filter(it -> it.startsWith("/"))
                 .filter(DOWNLOAD.asPredicate().negate())
                 .distinct()
-                .sorted(Comparator.comparing(it -> ID.matcher(it).replaceAll("")))
+                .sorted(Comparator.comparing(
+                        it -> Chamber.RANDOM_PART.matcher(it).replaceAll("")))
                 .toList();
         for (int i = 0; i < LINKS_FOLLOWED && !links.isEmpty(); i++) {
             String link = chamber.pick(links);
-            assertThat(chamber.client.page(person, link).status())
+            Reply linked = chamber.client.page(person, link);
+            assertThat(linked.status())
                     .as("the link %s that %s offers to %s", link, path, person)
                     .isLessThan(400);
+            if (link.startsWith(path) || link.startsWith("/records/")) {
+                pressButtons(person, link, linked);
+            }
         }
-        FORM.matcher(main)
+        pressButtons(person, path, page);
+    }
+
+    /** Empty for a redirect or a file. */
+    private static String main(Reply page) {
+        int start = page.text().indexOf("<main");
+        return start < 0 ? "" : page.text().substring(start, page.text().indexOf("</main>"));
+    }
+
+    private void pressButtons(String person, String path, Reply page) {
+        FORM.matcher(main(page))
                 .results()
                 .map(MatchResult::group)
                 .filter(it -> attribute(it, "method").equals("post")
                         && attribute(it, "inert").isEmpty()
                         && asksOnlyForReasons(it))
                 .forEach(form -> press(person, path, form));
+    }
+
+    /** Checks that the page has neither a link nor a form for a command that Hito has just refused to this person. */
+    void checkNotOffered(String person, String page, String command) {
+        assertThat(offers(person, page, command))
+                .as("%s offers %s to %s, and Hito refuses it", page, command, person)
+                .isFalse();
+    }
+
+    private boolean offers(String person, String page, String command) {
+        return tags(chamber.client.page(person, page).text(), "a|form|button")
+                .filter(it -> attribute(it, "inert").isEmpty())
+                .anyMatch(tag -> Stream.of("href", "action", "formaction")
+                        .anyMatch(it -> attribute(tag, it).equals(command)));
     }
 
     /** With other fields, a refusal may depend on what was typed. */

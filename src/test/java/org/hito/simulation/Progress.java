@@ -114,6 +114,8 @@ final class Progress {
         invariants.run();
         if (!reply.succeeded()) {
             refusals.put(person + " " + text(task, "/name"), reply.summary());
+            // The mistake may be in a draft from before.
+            tasks.attempt(Tasks.UNDO_DRAFTS, person, task).tryToRun();
         }
         return reply.succeeded();
     }
@@ -127,7 +129,9 @@ final class Progress {
             for (int i = 0; i < TRIES_PER_REMEDY; i++) {
                 Attempt attempt = new Attempt(chamber, remedy);
                 if (attempt.path().filter(tried::add).isPresent()) {
-                    attempt.tryToRun();
+                    if (attempt.tryToRun().isPresent() && remedy.repeated) {
+                        tried.clear();
+                    }
                     invariants.run();
                 }
             }

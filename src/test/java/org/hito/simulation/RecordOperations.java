@@ -9,7 +9,8 @@ import static org.hito.simulation.Operation.put;
 
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
+import org.hito.platform.TaxId;
+import tools.jackson.databind.node.NullNode;
 
 /** How people record firms, results and the team's own work. */
 final class RecordOperations {
@@ -25,12 +26,13 @@ final class RecordOperations {
                             "register-actor",
                             it -> Map.of(
                                     "taxId",
-                                    taxId(902_000_000 + it.chamber.between(1, 99)),
+                                    new TaxId(String.valueOf(902_000_000 + it.chamber.between(1, 99))).toString(),
                                     "municipality",
                                     "Manizales"))
                     .then(post(ONE + "/enrolments")
                             .form("request-enrolment" + IN_INITIATIVE, it -> Map.of("taxId", it.fill("{last/taxId}"))))
-                    .weight(2),
+                    .weight(2)
+                    .essential(),
             patch("/actors/{actor}")
                     .by(Who.DIRECTOR)
                     .with(it -> Map.of("data", Map.of("municipality", it.chamber.oneOf("Manizales", "Pereira")))),
@@ -45,7 +47,10 @@ final class RecordOperations {
                     .by(Who.DIRECTOR)
                     .where("enrolment", is("/standing", "TO_DECIDE"))
                     .grounds(),
-            post(ONE + "/needs").form("record-need" + IN_INITIATIVE).creates("need"),
+            post(ONE + "/needs")
+                    .form("record-need" + IN_INITIATIVE)
+                    .creates("need")
+                    .essential(),
             post(ONE + "/needs/questions").with(it -> Map.of("firm", it.fill("{enrolment/firm/id}"))),
             delete(ONE + "/needs/questions/{inquiry}"),
             post("/needs/{need}/answer").form("answer-need?about={need}"),
@@ -64,7 +69,16 @@ final class RecordOperations {
             post("/networks/{network}/join").form("join-network?about={network}"),
             post("/networks/{network}/leave").form("leave-network?about={network}"),
             post("/networks/{network}/events").form("record-network-event?about={network}"),
-            post(ONE + "/encounters").form("convene-encounter" + IN_INITIATIVE).creates("event"),
+            post(ONE + "/encounters")
+                    .form(
+                            "convene-encounter" + IN_INITIATIVE,
+                            it -> Map.of(
+                                    "firstDay",
+                                    it.chamber.day(it.chamber.between(0, 40)),
+                                    "lastDay",
+                                    it.chamber.day(40)))
+                    .creates("event")
+                    .essential(),
             post(ENCOUNTER + "/changes").form("change-encounter?about={encounter}"),
             post(ENCOUNTER + "/call-off").form("call-off-encounter?about={encounter}"),
             post(ENCOUNTER + "/answers").form("note-guest?about={encounter}"),
@@ -93,6 +107,7 @@ final class RecordOperations {
             post("/charges/{charge}/payments")
                     .form("record-payment?about={charge}")
                     .weight(2),
+            post("/charges/{charge}/reminders"),
             post("/charges/{charge}/correction").by(Who.DIRECTOR).form("correct-charge?about={charge}"),
             post("/charges/{charge}/write-off").by(Who.DIRECTOR).form("write-off-charge?about={charge}"));
 
@@ -121,22 +136,16 @@ final class RecordOperations {
                     .essential(),
             post("/todos/{todo}/edit").form("edit-todo?about={todo}"),
             post("/todos/{todo}/complete").offeredAs("complete").then(post("/todos/{todo}/reopen")),
-            post("/comments/project/{project}")
+            post("/comments/projects/{project}")
                     .with(it -> Map.of("text", it.grounds()))
                     .creates("comment"),
-            post(ONE + "/letters").form("file-letter" + IN_INITIATIVE).creates("letter"),
-            post("/findings").by(Who.AUDITOR).when(it -> it.chamber.chance(30)).form("write-finding" + IN_INITIATIVE));
+            post(ONE + "/letters")
+                    .form("file-letter" + IN_INITIATIVE, it -> Map.of("number", ""))
+                    .creates("letter"),
+            post("/findings")
+                    .by(Who.AUDITOR)
+                    .when(it -> it.chamber.chance(30))
+                    .form("write-finding" + IN_INITIATIVE, it -> Map.of("entry", NullNode.getInstance())));
 
     private RecordOperations() {}
-
-    /** A Colombian tax id with its check digit. */
-    private static String taxId(int number) {
-        int[] weights = {41, 37, 29, 23, 19, 17, 13, 7, 3};
-        String digits = String.valueOf(number);
-        int rest = IntStream.range(0, weights.length)
-                        .map(it -> weights[it] * Character.digit(digits.charAt(it), 10))
-                        .sum()
-                % 11;
-        return digits.replaceFirst("(...)(...)(...)", "$1.$2.$3-") + (rest < 2 ? rest : 11 - rest);
-    }
 }

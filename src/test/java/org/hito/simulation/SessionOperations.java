@@ -8,6 +8,7 @@ import static org.hito.simulation.Operation.put;
 import java.time.LocalTime;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.hito.journey.ApiClient;
 import org.springframework.mock.web.MockMultipartFile;
@@ -50,7 +51,7 @@ final class SessionOperations {
                             "08:00",
                             "grounds",
                             it.grounds())),
-            before("/cancel").when(it -> it.chamber.chance(30)).grounds().offeredAs("cancel"),
+            before("/cancel").when(it -> it.chamber.chance(15)).grounds().offeredAs("cancel"),
             before("/agenda")
                     .with(it -> Map.of(
                             "points",
@@ -66,16 +67,12 @@ final class SessionOperations {
                                             it.chamber.chance(20)))
                                     .toList())),
             before("/apologies").by(Who.MEMBER).with(it -> Map.of("comes", false, "grounds", it.grounds())),
-            before("/items/{point}/guests").with(it -> Map.of("name", it.chamber.unique("Invitada"))),
-            delete(SESSION + "/guests/{guest}")
-                    .by(Who.OFFICER)
-                    .where("session", CONVENED)
-                    .where("point", it -> !it.path("guests").isEmpty()),
-            before("/items/{point}/papers").with(it -> new MockMultipartFile("file", "anexo.pdf", null, ApiClient.PDF)),
-            delete(SESSION + "/papers/{paper}")
-                    .by(Who.OFFICER)
-                    .where("session", CONVENED)
-                    .when(SessionOperations::choosePaper),
+            inviteGuest(),
+            inviteGuest()
+                    .then(delete(SESSION + "/guests/{guest}").when(it -> chooseLast(it, "guest", "/guests", "/id"))),
+            attachPaper(),
+            attachPaper()
+                    .then(delete(SESSION + "/papers/{paper}").when(it -> chooseLast(it, "paper", "/papers", "/href"))),
             delete("/bodies/{body}/agendas/{agenda}").by(Who.OFFICER),
             onSession("/items", CONVENED.or(OPEN))
                     .with(it -> Map.of(
@@ -99,18 +96,22 @@ final class SessionOperations {
                     .where("point", WAITING)
                     .with(it -> Map.of(
                             "grounds", it.grounds(), "then", it.chamber.oneOf("WRITTEN_VOTE", "ANOTHER_SESSION"))),
-            during("/items/{point}/show-of-hands")
-                    .where("point", OPEN)
-                    .with(it -> Map.of("data", Map.of("everybody", "APPROVE")))
-                    .weight(2),
-            during("/items/{point}/objections")
-                    .by(Who.MEMBER)
-                    .where("point", it -> !it.path("hands").isEmpty())
-                    .with(it -> Map.of("text", it.grounds(), "grounds", it.grounds())),
-            consent(),
-            consent().then(post("/rounds/{round}/consent/objection").by("{voter/person}")),
+            showOfHands(Map.of("everybody", "APPROVE")).weight(2),
+            showOfHands(Map.of("everybody", "RETURN", "grounds", "Falta el presupuesto"))
+                    .then(post(POINT + "/objections")
+                            .by("{seat/person}")
+                            .with(it -> Map.of("text", it.grounds(), "grounds", it.grounds()))),
+            consent()
+                    .then(post("/rounds/{round}/consent/objection")
+                            .when(it -> it.chamber.chance(60))
+                            .by("{voter/person}"))
+                    .weight(3)
+                    .essential(),
             during("/items/{point}/count").where("point", OPEN).weight(2).remedy(),
-            during("/close").with(it -> Map.of("data", Map.of())).weight(2));
+            during("/close")
+                    .when(it -> it.chamber.chance(40))
+                    .with(it -> Map.of("data", Map.of()))
+                    .weight(2));
 
     static final List<Operation> OF_MINUTES = List.of(
             post("/minutes/votes/{round}")
@@ -118,17 +119,23 @@ final class SessionOperations {
                     .where("round", is("/status", "CLOSED").and(is("/inSession", "false")))
                     .weight(2)
                     .with(it -> Map.of("secretary", it.chamber.pick(Who.withRole(it.chamber, "SECRETARY")))),
-            draft("/points/{point}").when(SessionOperations::firstPoint).form("word-point?about={minutes}"),
-            draft("/points/{point}/place").when(SessionOperations::firstPoint).with(it -> Map.of("place", 2)),
+            editPoint(),
+            editPoint()
+                    .where("passage", it -> it.path("comments").valueStream().anyMatch(is("/answered", "false")))
+                    .remedy(),
+            draftOfSession("/points/{point}/place")
+                    .when(SessionOperations::firstPoint)
+                    .with(it -> Map.of("place", 2)),
             draft("/sharing")
                     .with(it -> Map.of("until", it.chamber.day(5)))
                     .then(post(MINUTES + "/points/{point}/comments")
                             .by("{seat/person}")
                             .when(SessionOperations::firstPoint)
                             .with(it -> Map.of("text", it.grounds()))),
-            draft("/formalities").with(it -> Map.of("type", "EXTRAORDINARY", "agendaApproved", true)),
-            draft("/attendance").with(it -> Map.of("seat", it.id("seat"), "mode", "REMOTE", "grounds", it.grounds())),
-            draft("/approve").by(Who.CHAIR).offeredAs("approve").weight(2),
+            draftOfSession("/formalities").with(it -> Map.of("type", "EXTRAORDINARY", "agendaApproved", true)),
+            draftOfSession("/attendance")
+                    .with(it -> Map.of("seat", it.id("seat"), "mode", "REMOTE", "grounds", it.grounds())),
+            draft("/approve").by(Who.CHAIR).offeredAs("approve").weight(2).essential(),
             put("/people/{person}/password")
                     .by(Who.ADMIN)
                     .where("minutes", is("/status", "APPROVED"))
@@ -137,16 +144,17 @@ final class SessionOperations {
                     .then(post(MINUTES + "/signatures")
                             .by("{person/username}")
                             .with(it -> Map.of("password", PASSWORD, "statement", "Firmo el acta")))
-                    .weight(2),
+                    .weight(2)
+                    .essential(),
             post(MINUTES + "/corrections")
-                    .by(Who.OFFICER)
+                    .by(Who.SIGNER)
                     .where("minutes", is("/status", "SIGNED"))
                     .with(it -> Map.of("text", it.grounds())));
 
     private SessionOperations() {}
 
     private static Operation onSession(String command, Predicate<JsonNode> state) {
-        return post(SESSION + command).by(Who.OFFICER).where("session", state);
+        return post(SESSION + command).by(Who.SESSION_OFFICER).where("session", state);
     }
 
     private static Operation before(String command) {
@@ -157,6 +165,21 @@ final class SessionOperations {
         return onSession(command, OPEN);
     }
 
+    private static Operation inviteGuest() {
+        return before("/items/{point}/guests").with(it -> Map.of("name", it.chamber.unique("Invitada")));
+    }
+
+    private static Operation attachPaper() {
+        return before("/items/{point}/papers")
+                .with(it -> new MockMultipartFile("file", "anexo.pdf", null, ApiClient.PDF));
+    }
+
+    private static Operation showOfHands(Map<String, String> data) {
+        return during("/items/{point}/show-of-hands")
+                .where("point", OPEN.and(is("/heard", "false")))
+                .with(it -> Map.of("data", data));
+    }
+
     private static Operation consent() {
         return post("/rounds/{round}/consent")
                 .by(Who.CHAIR)
@@ -165,7 +188,16 @@ final class SessionOperations {
     }
 
     private static Operation draft(String command) {
-        return post(MINUTES + command).by(Who.OFFICER).where("minutes", is("/status", "DRAFT"));
+        return post(MINUTES + command).by(Who.DRAFTER).where("minutes", is("/status", "DRAFT"));
+    }
+
+    private static Operation editPoint() {
+        return draft("/points/{passage}?over={passage/wording/id}")
+                .with(it -> Map.of("data", Map.of("title", it.chamber.unique("Punto"), "discussed", it.grounds())));
+    }
+
+    private static Operation draftOfSession(String command) {
+        return draft(command).where("minutes", is("/status", "DRAFT").and(it -> it.hasNonNull("session")));
     }
 
     private static Object notice(Attempt attempt) {
@@ -174,18 +206,19 @@ final class SessionOperations {
                 "/forms/convene-session?body={body}",
                 Map.of(
                         "date",
-                        chamber.day(chamber.chance(50) ? 0 : 10),
+                        chamber.day(chamber.mistake(15) ? 0 : chamber.between(12, 40)),
                         "time",
                         LocalTime.now(chamber.clock).plusMinutes(20).toString().substring(0, 5),
                         "keepAgenda",
                         chamber.chance(30),
                         "agendaName",
                         chamber.unique("Orden del día")));
-        if (chamber.mistake(60)) {
+        if (chamber.mistake(85)) {
             data.putArray("others")
                     .addObject()
                     .put("title", chamber.unique("Estrategia"))
-                    .put("text", "Se propone una estrategia.");
+                    .put("text", "Se propone una estrategia.")
+                    .put("heard", false);
         }
         return Map.of("data", data);
     }
@@ -199,27 +232,22 @@ final class SessionOperations {
         return true;
     }
 
-    private static boolean choosePaper(Attempt attempt) {
-        attempt.variable(
-                "paper",
-                attempt.chamber.pick(attempt.subject("session").findValuesAsString("href").stream()
-                        .filter(it -> it.contains("/papers/"))
-                        .map(it -> it.substring(it.lastIndexOf('/') + 1))
-                        .toList()));
-        return true;
+    /** Chooses what was just added to the point. */
+    private static boolean chooseLast(Attempt attempt, String variable, String list, String idOrPath) {
+        Optional<String> added = attempt.chamber
+                .read(attempt.fill(SESSION))
+                .path("agenda")
+                .valueStream()
+                .filter(is("/number", attempt.id("point")))
+                .flatMap(it -> it.at(list).valueStream())
+                .map(it -> Chamber.text(it, idOrPath))
+                .reduce((earlier, later) -> later);
+        added.ifPresent(it -> attempt.variable(variable, it.substring(it.lastIndexOf('/') + 1)));
+        return added.isPresent();
     }
 
     private static boolean chooseSigner(Attempt attempt) {
-        String minutes = attempt.fill(MINUTES);
-        String signer = attempt.chamber.pick(Who.OFFICER.of(attempt).stream()
-                .filter(it -> attempt.chamber
-                        .client
-                        .get(it, minutes)
-                        .body()
-                        .path("may")
-                        .toString()
-                        .contains("sign"))
-                .toList());
+        String signer = attempt.chamber.pick(Who.SIGNER.of(attempt));
         attempt.on(
                 "person",
                 attempt.chamber.pick(attempt.chamber.all("/people").stream()

@@ -8,6 +8,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -45,6 +48,8 @@ public final class Simulation {
 
     /** Until when each person is on holiday. */
     private final Map<String, LocalDate> away = new HashMap<>();
+
+    private final Map<Operation, Integer> tries = new HashMap<>();
 
     private Simulation(ApplicationContext hito, Coverage coverage, long seed, EngineInvariants engine) {
         this.seed = seed;
@@ -153,8 +158,24 @@ public final class Simulation {
     }
 
     private void visit(Area area) {
-        for (int left = chamber.between(1, 5); left > 0; left--) {
-            run(area.pick(chamber));
+        for (int left = chamber.between(1, area.longestVisit()); left > 0; left--) {
+            if (chamber.chance(35)) {
+                tryRarest(area);
+            } else {
+                run(area.pick(chamber));
+            }
+        }
+    }
+
+    /** Some operations need a state that lasts only days, which a weighted choice would seldom meet. */
+    private void tryRarest(Area area) {
+        List<Operation> operations = new ArrayList<>(area.operations());
+        Collections.shuffle(operations, chamber.random);
+        operations.sort(Comparator.comparing(it -> tries.getOrDefault(it, 0)));
+        for (Operation operation : operations) {
+            if (run(operation)) {
+                return;
+            }
         }
     }
 
@@ -192,12 +213,15 @@ public final class Simulation {
         return chamber.today().isBefore(away.getOrDefault(person, LocalDate.MIN));
     }
 
-    private void run(Operation operation) {
+    /** Returns whether there was an occasion to try it. */
+    private boolean run(Operation operation) {
+        Attempt attempt = new Attempt(chamber, operation);
         boolean regretted =
                 !operation.creates.isEmpty() && chamber.mistake(operation.creates.equals("import") ? 35 : 12);
         Map<String, String> figures = regretted ? corrections.figures() : Map.of();
-        Attempt attempt = new Attempt(chamber, operation);
-        run(attempt)
+        Optional<Reply> response = run(attempt);
+        response.ifPresent(it -> tries.merge(operation, 1, Integer::sum));
+        response.filter(Reply::succeeded)
                 .filter(it -> !operation.creates.isEmpty())
                 .flatMap(reply -> attempt.entered(operation.creates, reply))
                 .ifPresent(record -> {
@@ -208,9 +232,9 @@ public final class Simulation {
                         chamber.entered.add(record);
                     }
                 });
+        return response.isPresent();
     }
 
-    /** Returns the response if the attempt has succeeded. */
     private Optional<Reply> run(Attempt attempt) {
         Optional<Reply> reply = attempt.tryToRun();
         if (reply.isPresent()) {
@@ -221,7 +245,7 @@ public final class Simulation {
                         .forEach(it -> new PageInvariant(chamber).check(it, page));
             }
         }
-        return reply.filter(Reply::succeeded);
+        return reply;
     }
 
     private void checkOneInitiative() {

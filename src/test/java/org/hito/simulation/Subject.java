@@ -24,14 +24,13 @@ record Subject(String list, String items, String id, String resource) {
             listed("session", "/sessions", "/sessions/{session}"),
             listed("minutes", "/minutes", "/minutes/{minutes}"),
             listed("condition", "/conditions?pending=true", "/conditions/{condition}"),
-            listed("opinion", "/opinions", "/opinions/{opinion}"),
+            listed("opinion", "/opinions?initiative={initiative}", "/opinions/{opinion}"),
             listed("decision", "/decisions", ""),
             listed("body", "/bodies", "/bodies/{body}"),
             listed("actor", "/actors", "/actors/{actor}"),
             listed("charge", "/charges", "/charges/{charge}"),
             listed("service", "/services", "/services/{service}"),
             listed("person", "/people", ""),
-            listed("finding", "/findings", ""),
             listed("release", "/model-releases", "/model-releases/{release}"),
             listed("request", OF_INITIATIVE + "/requests", "/requests/{request}"),
             listed("claimed", OF_INITIATIVE + "/claimed-tasks", ""),
@@ -51,17 +50,21 @@ record Subject(String list, String items, String id, String resource) {
             within("year", OF_INITIATIVE + "/years", "/items", "/year"),
             within("section", OF_INITIATIVE + "/dossier", "/dossiers/0/sections", "/form"),
             within("question", "/rounds/{round}/questions", "", "/id"),
-            within("agenda", "/bodies/{body}/agendas", "/items", "/id"),
+            within("agenda", "/bodies/{body}/agendas", "", "/id"),
+            within("passage", "/minutes/{minutes}/draft", "/points", "/number"),
             within("action", "year", "/actions", "/id"),
             within("change", "contribution", "/changes", "/id"),
             within("seat", "body", "/seats", "/seat"),
             within("voter", "round", "/roll", "/seat"),
             within("claim", "voter", "/claims", "/id"),
-            within("point", "session", "/agenda", "/number"),
-            within("guest", "point", "/guests", "/id"));
+            within("point", "session", "/agenda", "/number"));
 
     static Subject named(String name) {
         return Objects.requireNonNull(ALL.get(name), name);
+    }
+
+    static boolean isHiddenFromAuditor(String name) {
+        return name.equals("agenda") || name.equals("passage");
     }
 
     static boolean exists(String name) {

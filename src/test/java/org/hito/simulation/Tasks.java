@@ -18,12 +18,17 @@ final class Tasks {
     static final Operation VOTE = Operation.put("/rounds/{round}/ballot")
             .with(attempt -> Map.of("data", ballot(attempt, attempt.id("vote"))));
 
+    /** Takes back the changes in a task's drafts. */
+    static final Operation UNDO_DRAFTS = Operation.put("/tasks/{task}/draft")
+            .when(it -> it.chamber.beforeDrafts.containsKey(it.id("task")))
+            .with(it -> Map.of("data", it.answers(it.chamber.beforeDrafts.get(it.id("task")), Map.of())));
+
     /** What else people do with a task. */
     static final List<Operation> OTHER = List.of(
             Operation.post("/tasks/{task}/claim"),
             Operation.post("/tasks/{task}/claim").then(Operation.post("/tasks/{task}/unclaim")),
             Operation.post("/tasks/{task}/hand-over").with(Tasks::colleague),
-            Operation.put("/tasks/{task}/draft").with(COMPLETE.input));
+            Operation.put("/tasks/{task}/draft").with(Tasks::draft));
 
     private final Chamber chamber;
 
@@ -82,6 +87,20 @@ final class Tasks {
         return Map.of("data", data);
     }
 
+    private static Object draft(Attempt attempt) {
+        JsonNode form = attempt.chamber
+                .client
+                .get(attempt.person(), attempt.fill("/tasks/{task}/form"))
+                .body()
+                .deepCopy();
+        if (form.path("data") instanceof ObjectNode data) {
+            // A form that proposes today will propose another day by then.
+            data.removeIf(Chamber.is("", attempt.chamber.day(0)));
+        }
+        attempt.chamber.beforeDrafts.putIfAbsent(attempt.id("task"), form);
+        return answers(attempt);
+    }
+
     private static Object colleague(Attempt attempt) {
         JsonNode colleagues = attempt.chamber
                 .client
@@ -96,6 +115,11 @@ final class Tasks {
     }
 
     private static Map<String, ?> ballot(Attempt attempt, String vote) {
+        JsonNode options = attempt.subject("round").at("/choice/options");
+        if (!options.isEmpty()) {
+            return Map.of(
+                    "option", text(attempt.chamber.pick(options.valueStream().toList()), "/number"));
+        }
         Map<String, Object> ballot = new HashMap<>(Map.of("vote", vote, "grounds", attempt.grounds()));
         if (vote.equals("APPROVE_WITH_CONDITIONS")) {
             ballot.put("conditions", List.of(Map.of("text", "Firmar el convenio", "due", attempt.chamber.day(20))));

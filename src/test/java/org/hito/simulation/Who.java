@@ -3,6 +3,8 @@ package org.hito.simulation;
 import static org.hito.simulation.Chamber.is;
 import static org.hito.simulation.Chamber.text;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -21,7 +23,10 @@ enum Who {
     TEAM(attempt -> team(attempt, "DIRECTOR", "PROFESSIONAL", "SECRETARY")),
     CHAIR(attempt -> seated(attempt, "CHAIR")),
     MEMBER(attempt -> seated(attempt, "CHAIR", "MEMBER")),
-    OFFICER(attempt -> Stream.concat(seated(attempt, "CHAIR"), withRole(attempt.chamber, "SECRETARY").stream())),
+    OFFICER(attempt -> Stream.concat(seated(attempt, "CHAIR"), secretaries(attempt))),
+    SESSION_OFFICER(attempt -> offered(attempt, "/sessions/{session}", "cancel", "close", "attendance")),
+    DRAFTER(attempt -> offered(attempt, "/minutes/{minutes}/draft", "word")),
+    SIGNER(attempt -> offered(attempt, "/minutes/{minutes}", "sign", "correct")),
     ANYBODY(attempt -> everybody(attempt.chamber).stream());
 
     private final transient Function<Attempt, Stream<String>> people;
@@ -59,7 +64,11 @@ enum Who {
     }
 
     private static Stream<String> team(Attempt attempt, String... roles) {
-        return attempt.chamber.all(attempt.fill("/initiatives/{initiative}/team")).stream()
+        return team(attempt.chamber, attempt.id("initiative"), roles);
+    }
+
+    private static Stream<String> team(Chamber chamber, String initiative, String... roles) {
+        return chamber.all("/initiatives/" + initiative + "/team").stream()
                 .filter(is("/role", roles).and(is("/active", "true")))
                 .map(it -> text(it, "/person"));
     }
@@ -70,5 +79,31 @@ enum Who {
                 .valueStream()
                 .filter(is("/position", positions))
                 .map(it -> text(it, "/person"));
+    }
+
+    /** Those who serve the body. A secretary of another initiative cannot see its sessions. */
+    private static Stream<String> secretaries(Attempt attempt) {
+        return attempt.chamber.all("/initiatives").stream()
+                .filter(is("/body", attempt.id("body")).or(is("/id", attempt.fill("{body/initiative}"))))
+                .flatMap(it -> team(attempt.chamber, text(it, "/id"), "SECRETARY"))
+                .distinct();
+    }
+
+    /** The first person to whom the resource offers one of these commands. The body's usual officers are asked first. */
+    private static Stream<String> offered(Attempt attempt, String resource, String... commands) {
+        String path = attempt.fill(resource);
+        List<String> officers = new ArrayList<>(OFFICER.of(attempt));
+        Collections.shuffle(officers, attempt.chamber.random);
+        return Stream.concat(officers.stream(), everybody(attempt.chamber).stream())
+                .filter(it -> attempt.chamber
+                        .client
+                        .get(it, path)
+                        .body()
+                        .path("may")
+                        .valueStream()
+                        .anyMatch(is("", commands)))
+                .findFirst()
+                .or(() -> officers.stream().findFirst())
+                .stream();
     }
 }
