@@ -46,7 +46,10 @@ record Answers(Chamber chamber, String form, Map<String, ?> fixed) implements Sc
                 : switch (text(field, "/type")) {
                     case "number" -> number(key, initial);
                     case "datetime" -> day(key, initial);
-                    case "textfield", "textarea" -> words(key, initial, list, row);
+                    case "textfield", "textarea" ->
+                        isLeftBlank(field, initial)
+                                ? chamber.unique("Lo que faltaba decir")
+                                : words(key, initial, list, row);
                     case "checkbox" -> ticked(list);
                     case "select", "radio" -> option(field, initial, list, row);
                     case "checklist", "taglist" -> options(field);
@@ -84,6 +87,13 @@ record Answers(Chamber chamber, String form, Map<String, ?> fixed) implements Sc
             return chamber.day(90 * Integer.parseInt(key.substring("plannedM".length())));
         }
         return FUTURE_DAYS.contains(key) && !initial.isString() ? chamber.day(chamber.between(5, 120)) : null;
+    }
+
+    /** An import may leave a text empty that a later form requires. */
+    private static boolean isLeftBlank(JsonNode field, JsonNode initial) {
+        return initial.isString()
+                && initial.asString().isEmpty()
+                && field.at("/validate/required").asBoolean(false);
     }
 
     private @Nullable String words(String key, JsonNode initial, String list, int row) {

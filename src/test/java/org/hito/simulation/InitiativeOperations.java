@@ -37,7 +37,8 @@ final class InitiativeOperations {
                     .when(InitiativeOperations::hasRoom)
                     .form("bring-in-initiative", it -> Map.of("phase", phaseOfArrival(it.chamber)))
                     .weight(2),
-            onArrival("/ask", "OPEN", "REFUSED").remedy(),
+            // The council may have confirmed the arrival, and refused a later workbook.
+            onArrival("/ask", "OPEN", "REFUSED", "CONFIRMED").remedy(),
             onArrival("/correction", "OPEN", "ASKED", "REFUSED")
                     .form(
                             "correct-arrival?initiative={initiative}",
