@@ -193,14 +193,15 @@ public class AgendaVoteTransfers {
                 .update();
     }
 
-    public void removeDocument(UUID item, String href) {
+    public void removeDocument(UUID item, UUID document) {
         jdbc.sql(
                         """
                         UPDATE council_item SET papers = (SELECT coalesce(jsonb_agg(p ORDER BY n), '[]')::text
-                          FROM jsonb_array_elements(papers::jsonb) WITH ORDINALITY AS all_papers (p, n) WHERE p->>'href' <> ?)
+                          FROM jsonb_array_elements(papers::jsonb) WITH ORDINALITY AS all_papers (p, n) WHERE p->>'href' NOT LIKE ?)
                         WHERE id = ?
                         """)
-                .params(href, item)
+                // The link names the session at which the file was added, which may be an earlier one.
+                .params("/sessions/%/papers/" + document, item)
                 .update();
     }
 

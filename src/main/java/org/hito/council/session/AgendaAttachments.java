@@ -66,7 +66,7 @@ public class AgendaAttachments {
                 .orElseThrow(() -> new NotFound("problem.document-not-found"));
     }
 
-    static String href(UUID session, AgendaDocument document) {
+    private static String href(UUID session, AgendaDocument document) {
         return "/sessions/" + session + "/papers/" + document.id();
     }
 }

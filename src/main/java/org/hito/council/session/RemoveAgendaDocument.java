@@ -50,7 +50,7 @@ class RemoveAgendaDocument
         Session session = attachment.at().session();
         AgendaDocument document = attachment.paper();
         documentTable.remove(document);
-        items.removeDocument(document.item(), AgendaAttachments.href(session.id(), document));
+        items.removeDocument(document.item(), document.id());
         auditLog.document(session, attachment.at().point(), document, "council.paper-removed");
         return new SessionId(session.id());
     }

@@ -220,6 +220,26 @@ class AgendaTest {
         client.refused(404, secretary, get(paper), null);
     }
 
+    @Test
+    void aFileIsRemovedAtTheSessionToWhichItsMatterHasMoved() throws Exception {
+        Before council = scene.council(3);
+        UUID secretary = scene.secretary(council);
+        String first = client.convened(secretary, council.body());
+        String added = sent(
+                200,
+                first,
+                secretary,
+                new MockMultipartFile("file", "anexo.txt", "text/plain", "Cifras".getBytes(StandardCharsets.UTF_8)));
+        String href = JsonPath.read(added, "$.agenda[0].papers[-1].href");
+        client.ok(secretary, post(first + "/cancel"), "{\"grounds\":\"No hay sala\"}");
+        String second = client.convened(secretary, council.body());
+        assertThat(client.text(secretary, get(second))).contains("anexo.txt");
+
+        String removed = client.ok(secretary, delete(second + href.substring(href.indexOf("/papers/"))), null);
+
+        assertThat(removed).doesNotContain("anexo.txt");
+    }
+
     private String sent(int status, String session, UUID person, MockMultipartFile file) throws Exception {
         MockHttpServletResponse answer = mvc.perform(multipart(session + "/items/1/papers")
                         .file(file)
