@@ -15,6 +15,7 @@
             "council :: item",
             "council :: round",
             "council :: rule",
+            "council :: session",
             "document",
             "finance :: contribution",
             "finance :: ledger",

@@ -146,6 +146,21 @@ class WorkbookImportTest {
     }
 
     @Test
+    void annullingAnImportWithdrawsItsAdjournedConfirmation() {
+        Stage stage = scene.arrived();
+        String batch = scene.add(stage, smallPast());
+        String round = "/api/rounds/" + scene.creation.openRound(stage).id();
+        scene.api.call(
+                200, scene.creation.chair(stage), "POST " + round + "/adjourn", Map.of("grounds", "Faltan las actas"));
+
+        scene.money.annul(200, "import", batch);
+
+        assertThat(scene.money.get(round).path("status").asString()).isEqualTo("WITHDRAWN");
+        assertThat(scene.get(stage, "/status").toString()).doesNotContain("Confirmar las decisiones");
+        assertThat(scene.differences()).isEmpty();
+    }
+
+    @Test
     void annullingAConfirmedImportRequiresACouncilVote() {
         Stage stage = scene.arrived();
         List<JsonNode> before = figures(stage);
@@ -153,6 +168,9 @@ class WorkbookImportTest {
         scene.creation.council(stage, Vote.APPROVE);
 
         assertThat(scene.money.annul(200, "import", batch).has("councilItem")).isTrue();
+        assertThat(scene.money.page("/confirmed-imports/" + batch))
+                .contains("ya está votando")
+                .doesNotContain(batch + "/annul");
         scene.money.annul(409, "import", batch);
         scene.creation.council(stage, Vote.RETURN);
         assertThat(figures(stage)).isNotEqualTo(before);

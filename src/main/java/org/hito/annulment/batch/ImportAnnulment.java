@@ -106,6 +106,11 @@ public class ImportAnnulment implements Annullable<ImportBatch> {
     }
 
     @Override
+    public void requireAnnullable(ImportBatch batch) {
+        approvals.forEach(it -> it.requireNothingPending(batch));
+    }
+
+    @Override
     public Optional<UUID> askCouncil(ImportBatch batch, String grounds) {
         return approval(batch).map(it -> it.ask(batch, grounds));
     }

@@ -12,6 +12,9 @@ public interface ImportApproval {
     /** Whether only the council can annul the import. */
     boolean isNeeded(ImportBatch batch);
 
+    /** Throws if the council is voting on the annulment already. */
+    void requireNothingPending(ImportBatch batch);
+
     /** Returns the council's item. If the council agrees, call {@link ImportAnnulment#annul}. */
     UUID ask(ImportBatch batch, String grounds);
 

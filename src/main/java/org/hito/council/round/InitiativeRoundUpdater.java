@@ -81,6 +81,12 @@ public class InitiativeRoundUpdater {
         token.withdrawn(List.of(item));
     }
 
+    /** Ends the process of a matter that has no open round. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void endProcess(UUID item) {
+        token.withdrawn(List.of(item));
+    }
+
     /** Whether an annual plan or report of the initiative was ever submitted to a body. */
     public boolean askedAboutYears(UUID initiative) {
         return rounds.isAskedAbout(initiative, ItemKind.YEAR);

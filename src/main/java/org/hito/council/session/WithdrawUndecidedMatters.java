@@ -1,33 +1,42 @@
 package org.hito.council.session;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.UUID;
+import org.hito.council.round.InitiativeRoundUpdater;
 import org.hito.council.round.RecalledRounds;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
+import org.hito.council.round.RoundStatus;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Takes matters away from their council because their subject has ended. The council is not given the reasons. */
+/** Takes matters away from their council because their subject has ended. */
 @Component
 public class WithdrawUndecidedMatters {
 
     private final RoundList rounds;
     private final RecalledRounds recalled;
     private final ObsoleteAgendaItemRemover agendas;
+    private final InitiativeRoundUpdater updater;
 
-    WithdrawUndecidedMatters(RoundList rounds, RecalledRounds recalled, ObsoleteAgendaItemRemover agendas) {
+    WithdrawUndecidedMatters(
+            RoundList rounds,
+            RecalledRounds recalled,
+            ObsoleteAgendaItemRemover agendas,
+            InitiativeRoundUpdater updater) {
         this.rounds = rounds;
         this.recalled = recalled;
         this.agendas = agendas;
+        this.updater = updater;
     }
 
     public boolean isVoteOpen(Collection<UUID> items) {
         return items.stream().flatMap(it -> rounds.last(it).stream()).anyMatch(Round::open);
     }
 
-    /** Withdraws those that are adjourned, also from agendas. The caller ends the process that waits for them. */
+    /** Withdraws those that are adjourned, also from agendas, without giving reasons. The caller ends the process that waits for them. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void execute(Collection<UUID> items) {
         for (UUID item : items) {
@@ -36,5 +45,23 @@ public class WithdrawUndecidedMatters {
                 agendas.removeWithdrawn(item);
             }
         }
+    }
+
+    /** Withdraws a matter that no other process waits for. False if it is decided, or a session is voting on it. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public boolean withdraw(UUID item, String grounds) {
+        if (updater.canBeTakenBack(item)) {
+            updater.takeBack(item, grounds);
+            return true;
+        }
+        boolean waits = rounds.last(item)
+                .map(it -> it.end().status())
+                .filter(it -> it == RoundStatus.HELD || it == RoundStatus.LAPSED)
+                .isPresent();
+        if (waits) {
+            execute(List.of(item));
+            updater.endProcess(item);
+        }
+        return waits;
     }
 }

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.annulment.batch.ImportApproval;
 import org.hito.annulment.batch.ImportBatch;
-import org.hito.council.round.InitiativeRoundUpdater;
+import org.hito.council.session.WithdrawUndecidedMatters;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.StateConflict;
@@ -14,7 +14,7 @@ import org.springframework.stereotype.Component;
 
 /**
  * Requires a council vote to annul an imported workbook that the council has confirmed. Annulling an unconfirmed workbook
- * needs no vote, and withdraws the open vote on confirming it.
+ * needs no vote, and withdraws the undecided vote on confirming it.
  */
 @Component
 class WorkbookAnnulmentApproval implements ImportApproval {
@@ -26,7 +26,7 @@ class WorkbookAnnulmentApproval implements ImportApproval {
     private final InitiativeImportTable importTable;
     private final ImportQuestions questions;
     private final RequestImportConfirmation ask;
-    private final InitiativeRoundUpdater rounds;
+    private final WithdrawUndecidedMatters matters;
     private final Initiatives initiatives;
     private final CurrentUser currentUser;
 
@@ -35,14 +35,14 @@ class WorkbookAnnulmentApproval implements ImportApproval {
             InitiativeImportTable importTable,
             ImportQuestions questions,
             RequestImportConfirmation ask,
-            InitiativeRoundUpdater rounds,
+            WithdrawUndecidedMatters matters,
             Initiatives initiatives,
             CurrentUser currentUser) {
         this.imports = imports;
         this.importTable = importTable;
         this.questions = questions;
         this.ask = ask;
-        this.rounds = rounds;
+        this.matters = matters;
         this.initiatives = initiatives;
         this.currentUser = currentUser;
     }
@@ -55,11 +55,16 @@ class WorkbookAnnulmentApproval implements ImportApproval {
     }
 
     @Override
-    public UUID ask(ImportBatch batch, String grounds) {
-        ImportedWorkbook past = imports.find(batch.id()).orElseThrow();
-        if (past.annulmentItem() != null) {
+    public void requireNothingPending(ImportBatch batch) {
+        if (imports.find(batch.id()).map(ImportedWorkbook::annulmentItem).isPresent()) {
             throw StateConflict.harmless("problem.past-annulment-asked");
         }
+    }
+
+    @Override
+    public UUID ask(ImportBatch batch, String grounds) {
+        requireNothingPending(batch);
+        ImportedWorkbook past = imports.find(batch.id()).orElseThrow();
         UUID item = questions.askToAnnul(initiatives.get(past.initiative()), past, grounds);
         imports.annulmentAsked(batch.id(), item, grounds, currentUser.person());
         return item;
@@ -73,11 +78,10 @@ class WorkbookAnnulmentApproval implements ImportApproval {
         }
         imports.delete(batch.id());
         UUID item = past.item();
-        if (item == null || !rounds.canBeTakenBack(item)) {
+        if (item == null || !matters.withdraw(item, grounds)) {
             return;
         }
         // The same vote may also be about the arrival or other workbooks. It is opened again without this one.
-        rounds.takeBack(item, grounds);
         List<ImportedWorkbook> others = imports.ofItem(item);
         if (importTable.ofItem(item).isPresent()) {
             ask.ask(past.initiative());
