@@ -75,7 +75,7 @@ public class SessionAccess {
     }
 
     public boolean sees(UUID id) {
-        return sees(table.get(id));
+        return table.find(id).filter(this::sees).isPresent();
     }
 
     /** Locks and returns the session if the current user may see it. */
