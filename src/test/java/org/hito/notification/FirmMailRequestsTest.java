@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -39,6 +40,9 @@ import org.springframework.transaction.support.TransactionTemplate;
 class FirmMailRequestsTest {
 
     private static final String HTML = "text/html";
+
+    @Autowired
+    JdbcClient jdbc;
 
     @Autowired
     MockMvc mvc;
@@ -299,6 +303,56 @@ class FirmMailRequestsTest {
         assertThat(letters()).singleElement().extracting(Mail::plain).asString().contains("El plazo de pago venció el");
         assertThat(reminded(charge)).containsExactly("MAIL", "MAIL");
         assertThat(reminded(called)).as("somebody has the task to call").containsExactly("CALL");
+    }
+
+    @Test
+    void aNewAnswerWithdrawsTheQuestionAboutTheOldOne() {
+        String firm = firm();
+        contact(firm, "SERVICES", "taller@ejemplo.org");
+        List<String> both = List.of(answered(firm), answered(firm()));
+        link("taller@ejemplo.org");
+        door.gone.clear();
+        clock.advance(Duration.ofDays(100));
+        due.sendDueQuestions();
+        String link = link("taller@ejemplo.org");
+        door.gone.clear();
+        assertThat(creation.waiting(stage)).contains("record-outcome");
+
+        both.forEach(
+                it -> send(200, post(it + "/answer"), "{\"data\":{\"answer\":\"NOTHING\",\"words\":\"Se canceló\"}}"));
+
+        Answer.of(mvc, 404, get(link).accept(HTML));
+        assertThat(Answer.of(mvc, 200, get(link("taller@ejemplo.org")).accept(HTML)))
+                .contains("Se canceló");
+        assertThat(items(needs + "/questions")).isEmpty();
+        assertThat(creation.waiting(stage)).doesNotContain("record-outcome");
+        assertThat(records.findAll()).isEmpty();
+    }
+
+    /** Hito 0.4.0 left the call open when the need got a new answer. */
+    @Test
+    void aCallAboutAReplacedAnswerCanBeCompleted() {
+        String need = answered(firm());
+        UUID id = UUID.fromString(need.substring(need.lastIndexOf('/') + 1));
+        clock.advance(Duration.ofDays(100));
+        due.sendDueQuestions();
+        jdbc.sql(
+                        """
+                        INSERT INTO business_answer (id, need, kind, words, person, at)
+                        SELECT gen_random_uuid(), need, 'NOTHING', 'Se canceló', person, at + interval '1 day'
+                        FROM business_answer WHERE need = ?
+                        """)
+                .param(id)
+                .update();
+
+        creation.workOn(stage, "record-outcome");
+
+        assertThat(creation.waiting(stage)).doesNotContain("record-outcome");
+        assertThat(send(200, get(need), null)).contains("Se canceló", "\"outcome\":null");
+        // Other tests compare the tables with the audit log.
+        jdbc.sql("DELETE FROM business_answer WHERE need = ? AND kind = 'NOTHING'")
+                .param(id)
+                .update();
     }
 
     @Test

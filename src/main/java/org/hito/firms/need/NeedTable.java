@@ -33,7 +33,7 @@ class NeedTable {
                   WHEN a.id IS NULL THEN 'OPEN' WHEN a.kind = 'NOTHING' THEN 'NOT_ANSWERED' ELSE 'ANSWERED' END AS standing
               FROM business_need n
               LEFT JOIN LATERAL (SELECT id, name FROM organisation_view WHERE id = n.organisation OFFSET 0) o ON true
-              LEFT JOIN LATERAL (SELECT * FROM business_answer WHERE need = n.id ORDER BY at DESC, id LIMIT 1) a ON true
+              LEFT JOIN LATERAL (SELECT * FROM business_answer WHERE need = n.id %s) a ON true
               LEFT JOIN LATERAL (SELECT name FROM cluster_service WHERE id = a.service OFFSET 0) s ON true
               LEFT JOIN LATERAL (SELECT name FROM (%s) named WHERE id = a.project OFFSET 0) p ON true
               LEFT JOIN LATERAL (SELECT name FROM encounter WHERE id = a.encounter OFFSET 0) e ON true
@@ -45,10 +45,12 @@ class NeedTable {
 
     private final JdbcClient jdbc;
     private final String select;
+    private final String selectWithAnswer;
 
     NeedTable(JdbcClient jdbc, InitiativeProjects projects) {
         this.jdbc = jdbc;
-        this.select = SELECT.formatted(projects.namesQuery());
+        this.select = SELECT.formatted("ORDER BY at DESC, id LIMIT 1", projects.namesQuery());
+        this.selectWithAnswer = SELECT.formatted("AND id = :answer", projects.namesQuery());
     }
 
     /** Selects every need with its answer and status. */
@@ -121,10 +123,10 @@ class NeedTable {
 
     private record OfFirm(UUID organisation) {}
 
-    /** The need to which an answer was given. */
+    /** The need with this answer, even if a later one has replaced it. */
     Optional<Need> answeredBy(UUID answer) {
-        return jdbc.sql(select + " WHERE answer_id = ?")
-                .param(answer)
+        return jdbc.sql(selectWithAnswer + " WHERE id = (SELECT need FROM business_answer WHERE id = :answer)")
+                .param("answer", answer)
                 .query(ROW)
                 .optional();
     }

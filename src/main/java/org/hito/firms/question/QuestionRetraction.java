@@ -1,7 +1,9 @@
 package org.hito.firms.question;
 
+import java.time.Clock;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import org.hito.firms.need.NeedAnswered;
 import org.hito.firms.service.QuestionSubjectWithdrawn;
 import org.hito.organisation.contact.ContactMail;
 import org.springframework.context.event.EventListener;
@@ -21,11 +23,13 @@ public class QuestionRetraction {
     private final FirmQuestionTable table;
     private final FirmCalls calls;
     private final ContactMail mail;
+    private final Clock clock;
 
-    QuestionRetraction(FirmQuestionTable table, FirmCalls calls, ContactMail mail) {
+    QuestionRetraction(FirmQuestionTable table, FirmCalls calls, ContactMail mail, Clock clock) {
         this.table = table;
         this.calls = calls;
         this.mail = mail;
+        this.clock = clock;
     }
 
     @EventListener
@@ -35,6 +39,15 @@ public class QuestionRetraction {
             retract(question);
             table.delete(question.id());
         }
+    }
+
+    /** The firm is asked about the new answer when its own date comes. */
+    @EventListener
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void on(NeedAnswered event) {
+        table.aboutNeedOrCharge(event.need()).stream()
+                .filter(it -> it.about() == FirmQuestionKind.OUTCOME && table.close(it.id(), clock.instant()))
+                .forEach(this::retract);
     }
 
     /** The rows stay, because they are parts of the event and are annulled with it. */
