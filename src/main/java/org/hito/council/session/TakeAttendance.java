@@ -54,8 +54,15 @@ public class TakeAttendance {
         this.clock = clock;
     }
 
+    /** A session that has begun cannot be cancelled, and it closes only if a member can sign its minutes. */
     public Permission permission(SessionContext context) {
-        return context.attendanceTaker().and(context.notEnded());
+        Session session = context.session();
+        return context.attendanceTaker()
+                .and(context.notEnded())
+                .unless(
+                        session.status() == SessionStatus.CONVENED
+                                && seats(session).stream().allMatch(it -> it.holder() == null),
+                        () -> new StateConflict("problem.session-without-members"));
     }
 
     /** @param modes by seat; omitted seats stay unchanged */

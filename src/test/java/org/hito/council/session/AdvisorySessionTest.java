@@ -21,6 +21,7 @@ import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.Community;
+import org.hito.testing.CouncilCommands;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -49,6 +50,9 @@ class AdvisorySessionTest {
 
     @Autowired
     Bodies bodies;
+
+    @Autowired
+    CouncilCommands councils;
 
     @Autowired
     SessionClient client;
@@ -244,6 +248,22 @@ class AdvisorySessionTest {
         assertThat(advisers)
                 .filteredOn(it -> read(it, minutes).path("may").toString().contains("approve"))
                 .hasSize(1);
+    }
+
+    @Test
+    void aSessionCannotBeginWithoutMembers() {
+        String session = client.convened(director, council);
+        clock.moveTo(client.planned(session, director));
+        scene.run(promoters.admin(), () -> bodies.seats(council).forEach(it -> councils.vacate(it.id())));
+
+        client.refused(409, director, post(session + "/attendance"), "{\"data\":{\"seats\":[]}}");
+
+        assertThat(read(director, session).path("may").toString())
+                .contains("cancel")
+                .doesNotContain("attendance");
+        assertThat(page(director, session.substring("/api".length())))
+                .contains("el consejo no tiene miembros")
+                .doesNotContain("Comenzar la sesión");
     }
 
     /** Only the second adviser attends, and only the first point is reached. Returns the id of the minutes. */
