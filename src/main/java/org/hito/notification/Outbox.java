@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.WeakHashMap;
 import org.hito.platform.CurrentUser;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
@@ -89,6 +90,20 @@ public class Outbox {
     private class Collector implements TransactionSynchronization {
 
         private final List<PendingEvent> taken = new ArrayList<>();
+
+        /** The number of events at each savepoint of a nested transaction. */
+        private final Map<Object, Integer> marks = new WeakHashMap<>();
+
+        @Override
+        public void savepoint(Object savepoint) {
+            marks.put(savepoint, taken.size());
+        }
+
+        /** A savepoint without a mark is older than this collector. */
+        @Override
+        public void savepointRollback(Object savepoint) {
+            taken.subList(marks.getOrDefault(savepoint, 0), taken.size()).clear();
+        }
 
         @Override
         public int getOrder() {
