@@ -1,6 +1,7 @@
 package org.hito.workflow.migration;
 
 import java.util.List;
+import java.util.Optional;
 import org.hito.workflow.task.TaskAside;
 import org.hito.workflow.task.TaskFacts;
 import org.hito.workflow.task.TaskRepairs;
@@ -34,17 +35,22 @@ class CatchUpExplanation implements TaskAside {
 
     @Override
     public List<String> warnings(TaskFacts task) {
-        List<CatchUpTasks.OpenTask> open = catchUp.besideTask(task.id());
-        if (open.isEmpty()) {
-            return List.of();
-        }
-        return open.stream()
+        return catchUp.besideTask(task.id()).stream()
                 .filter(it -> it.id().equals(task.id()))
                 .findFirst()
                 .map(it -> explain(task, it.definition()))
-                .orElseGet(() -> tasks.findOpen(task.id()).flatMap(it -> catchUp.awaitedBy(it, open)).stream()
-                        .map(names -> text("problem.migration.catch-up-first", names))
-                        .toList());
+                .orElse(List.of());
+    }
+
+    @Override
+    public Optional<String> obstacle(TaskFacts task) {
+        List<CatchUpTasks.OpenTask> open = catchUp.besideTask(task.id());
+        if (open.isEmpty()) {
+            return Optional.empty();
+        }
+        return tasks.findOpen(task.id())
+                .flatMap(it -> catchUp.awaitedBy(it, open))
+                .map(names -> text("problem.migration.catch-up-first", names));
     }
 
     private List<String> explain(TaskFacts task, String definition) {

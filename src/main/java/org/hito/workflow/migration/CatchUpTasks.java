@@ -17,6 +17,7 @@ import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
 import org.camunda.bpm.model.bpmn.instance.SubProcess;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.hito.platform.CurrentUser;
+import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
 import org.hito.platform.StateConflict;
 import org.hito.workflow.engine.Models;
@@ -88,8 +89,11 @@ class CatchUpTasks {
 
     /** The open catch-up tasks in the tree of instances that the task belongs to. */
     List<OpenTask> besideTask(String task) {
-        return query("(SELECT proc_inst_id_ FROM act_ru_task WHERE id_ = ?)", task);
+        return RequestCache.read(
+                new BesideTask(task), () -> query("(SELECT proc_inst_id_ FROM act_ru_task WHERE id_ = ?)", task));
     }
+
+    private record BesideTask(String task) {}
 
     /** The names of the catch-up tasks that must be done before this task is submitted. */
     Optional<String> awaitedBy(TaskRow task, List<OpenTask> open) {

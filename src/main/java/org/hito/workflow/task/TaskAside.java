@@ -28,6 +28,11 @@ public interface TaskAside {
         return List.of();
     }
 
+    /** Why the task cannot be completed yet, in the user's language. The page shows it in place of the button. */
+    default Optional<String> obstacle(TaskFacts task) {
+        return Optional.empty();
+    }
+
     /** Returns a page of the module that is better for doing the task, because it shows the form together with what to read. */
     default Optional<String> alternativePage(TaskFacts task) {
         return Optional.empty();

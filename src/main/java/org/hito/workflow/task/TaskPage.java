@@ -28,6 +28,7 @@ public class TaskPage {
      * @param next the following user tasks, and the end events that an answer can lead to
      * @param elsewhere a page of another module that is better for doing the task, or null
      * @param guest whether the user holds a step that the chamber has assigned, without being in the initiative's team
+     * @param obstacle why it cannot be completed yet, or null
      */
     public record TaskDetails(
             TaskView task,
@@ -41,7 +42,8 @@ public class TaskPage {
             Place place,
             boolean guest,
             List<TaskContext.EarlierStep> earlier,
-            List<String> warnings) {}
+            List<String> warnings,
+            @Nullable String obstacle) {}
 
     /** The task's state for the current user, who can work on it if it is FREE or MINE. */
     public enum State {
@@ -135,7 +137,11 @@ public class TaskPage {
                 context.of(id),
                 visible.stream()
                         .flatMap(it -> it.warnings(row.facts()).stream())
-                        .toList());
+                        .toList(),
+                visible.stream()
+                        .flatMap(it -> it.obstacle(row.facts()).stream())
+                        .findFirst()
+                        .orElse(null));
     }
 
     private List<Models.Next> next(TaskRow row) {

@@ -44,6 +44,19 @@ class SubprocessMigrationIT extends MigrationTestBase {
         assertThat(creation.openRound(stage).item().submission()).isEqualTo(1);
     }
 
+    @Test
+    void aTaskThatWaitsForACatchUpTaskSaysSoInPlaceOfItsButton() {
+        Stage stage = at("submit-milestone");
+        activate(phase().subprocess(FIRST, "one").files());
+        migrate(stage, "CATCH_UP");
+
+        assertThat(taskPage(stage, "submit-milestone"))
+                .contains("deben completarse las tareas que abrió la migración", "Guardar borrador")
+                .doesNotContain("Completar la tarea");
+        complete(stage, "one");
+        assertThat(taskPage(stage, "submit-milestone")).contains("Completar la tarea");
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void anAdministratorRemovesADuplicate(boolean otherPathHasEnded) {
