@@ -266,6 +266,19 @@ class ImportedInitiativeJourneyTest {
     }
 
     @Test
+    void aCorrectionThatOpensTheVoteAgainIsNotOfferedOnHold() {
+        String id = bringIn("STRATEGY").path("id").asString();
+        var arrival = get("/initiatives/" + id + "/arrival").with(as.visitor("director"));
+        assertThat(Answer.of(mvc, 200, arrival)).contains("/arrival/correction");
+
+        client.post("director", "/api/initiatives/" + id + "/hold", Map.of("grounds", "Cambio de gobierno"))
+                .must(200);
+
+        assertThat(Answer.of(mvc, 200, arrival)).doesNotContain("/arrival/correction");
+        correct(id, "2024-05-06", 409);
+    }
+
+    @Test
     void importKeepsOnlyThePlannedDatesThatWereGiven() {
         ObjectNode data = filled("STRATEGY");
         data.put("plannedM2", "2025-09-30").put("plannedM3", "2026-02-27");

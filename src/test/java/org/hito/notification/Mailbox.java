@@ -37,6 +37,11 @@ public class Mailbox {
                 .toList();
     }
 
+    /** Queues the reminders that are due. */
+    public void sendReminders() {
+        rounds.runTimedWork();
+    }
+
     /** The mail server rejects the recipients of all waiting mail. */
     public void rejectWaiting() {
         door.shut = Optional.of(new SendFailed(FailureReason.RECIPIENT_REJECTED, "550 No such user"));

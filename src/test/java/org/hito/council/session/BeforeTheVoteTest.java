@@ -77,6 +77,20 @@ class BeforeTheVoteTest {
     }
 
     @Test
+    void anotherDeadlineIsNotOfferedOnTheLastPossibleDay() {
+        Before council = scene.council(3);
+        String round = round(council);
+        assertThat(JsonPath.<List<String>>read(client.text(council.chair(), get(round)), "$.may"))
+                .contains("deadline");
+
+        clock.moveTo(scene.last(council).deadline().minus(Duration.ofHours(1)));
+
+        assertThat(JsonPath.<List<String>>read(client.text(council.chair(), get(round)), "$.may"))
+                .contains("adjourn")
+                .doesNotContain("deadline");
+    }
+
+    @Test
     void a_vote_by_phone_counts_at_the_closing_unless_its_member_objects() {
         Before council = scene.council(5);
         UUID secretary = scene.secretary(council);

@@ -72,8 +72,11 @@ class FirmNetworksTest {
 
         assertThat(send(422, stage, post(path + "/join"), member(three, "2025-12-31")))
                 .contains("\"field\":\"day\"");
+        String page = path.substring("/api".length());
         send(200, stage, post(path + "/join"), member(two, "2026-01-10"));
+        assertThat(read(stage, page)).contains(page + "/join");
         send(200, stage, post(path + "/join"), member(three, "2026-02-01"));
+        assertThat(read(stage, page)).contains("vincúlela primero").doesNotContain(page + "/join");
         assertThat(send(409, stage, post(path + "/join"), member(three, "2026-02-01")))
                 .as("who takes part in the initiative is in it already")
                 .contains("vincúlela primero");

@@ -99,6 +99,9 @@ class ResultCorrectionTest {
         recall();
         proposeBaseline();
         scene.correct(409, "indicator", indicator, "unit", "sedes");
+        assertThat(scene.page("/records/indicator/" + indicator))
+                .contains("ya estudia un cambio de línea base")
+                .doesNotContain(indicator + "/annul");
         recall();
 
         assertThat(read().at("/targets/0/value").asInt()).isEqualTo(12);

@@ -141,6 +141,15 @@ class ParticipantPagesTest {
                 .doesNotContain(forTheTeam);
     }
 
+    @Test
+    void noFirmCanBeProposedWhileTheInitiativeIsOnHold() {
+        api.call(200, stage.director(), "POST /api" + path + "/hold", Map.of("grounds", "Cambio de gobierno"));
+
+        assertThat(api.page(stage.director(), path + "/actors"))
+                .contains("Zurcidos")
+                .doesNotContain("/enrolments/new");
+    }
+
     private OrganisationFacts organisation(String name, ActorKind kind, boolean anchor, @Nullable Boolean constituted) {
         return new OrganisationFacts(
                 name + suffix, kind, ChainLink.MACHINERY, null, anchor, "Bello", null, null, constituted);
