@@ -64,13 +64,10 @@ final class CouncilOperations {
                             .grounds()),
             post(ROUND + "/reopen")
                     .by(Who.CHAIR)
-                    .where(
-                            "round",
-                            is("/status", "CLOSED")
-                                    .and(is("/item/kind", "STRATEGIC"))
-                                    .and(it -> !it.at("/item/initiative").isObject()))
+                    .where("round", is("/status", "CLOSED").and(is("/item/kind", "STRATEGIC")))
                     .grounds()
-                    .offeredAs("reopen"),
+                    .offeredAs("reopen")
+                    .weight(3),
             post("/items/{round/item/id}/propose").where("round", OPEN),
             post("/items/{round/item/id}/propose").where("round", OPEN).then(delete("/items/{round/item/id}/propose")),
             post("/decisions/{decision}/review")
@@ -133,7 +130,11 @@ final class CouncilOperations {
             post(BODY + "/choices")
                     .by(Who.CHAIR)
                     .where("body", ACTIVE)
-                    .form("ask-to-choose?about={body}", it -> Map.of("about", "OTHER")));
+                    .form("ask-to-choose?about={body}", it -> Map.of("about", "OTHER")),
+            post(BODY + "/choices")
+                    .by(Who.CHAIR)
+                    .where("body", ACTIVE)
+                    .form("ask-to-choose?about={body}", CouncilOperations::election));
 
     private CouncilOperations() {}
 
@@ -147,6 +148,23 @@ final class CouncilOperations {
 
     private static boolean hasChair(JsonNode body) {
         return body.path("seats").valueStream().anyMatch(is("/position", "CHAIR"));
+    }
+
+    private static Map<String, ?> election(Attempt attempt) {
+        List<String> candidates = Chamber.ordered(
+                        attempt.subject("body").path("seats").valueStream())
+                .stream()
+                .filter(it -> it.hasNonNull("person"))
+                .map(it -> text(it, "/seat"))
+                .limit(2)
+                .toList();
+        return Map.of(
+                "about",
+                "CHAIR",
+                "candidates",
+                candidates,
+                "from",
+                attempt.chamber.day(attempt.chamber.between(5, 60)));
     }
 
     private static Object newSeat(Attempt attempt) {

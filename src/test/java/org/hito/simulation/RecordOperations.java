@@ -43,10 +43,18 @@ final class RecordOperations {
             put("/actors/{actor}").by(Who.DIRECTOR).form("register-actor?about={actor}"),
             post("/records/organisation/{actor}/annul").by(Who.DIRECTOR).grounds(),
             post("/enrolments/{enrolment}/drop").by(Who.DIRECTOR).grounds(),
-            post("/enrolments/{enrolment}/keep")
-                    .by(Who.DIRECTOR)
-                    .where("enrolment", is("/standing", "TO_DECIDE"))
-                    .grounds(),
+            put("/community/REGION")
+                    .by(Who.ADMIN)
+                    .where("enrolment", is("/standing", "PARTICIPANT"))
+                    .when(it -> it.subject("enrolment").isObject())
+                    .with(it -> Map.of("value", "Manizales", "grounds", it.grounds()))
+                    .then(patch("/actors/{enrolment/firm/id}")
+                            .by("{initiative/director}")
+                            .with(it -> Map.of("data", Map.of("municipality", "Pereira")))
+                            .then(post("/enrolments/{enrolment}/keep")
+                                    .by("{initiative/director}")
+                                    .when(it -> it.chamber.chance(70))
+                                    .grounds())),
             post(ONE + "/needs")
                     .form("record-need" + IN_INITIATIVE)
                     .creates("need")
@@ -66,8 +74,10 @@ final class RecordOperations {
             post(ONE + "/directory").form("add-listing" + IN_INITIATIVE),
             post(ONE + "/anchors").form("name-anchor" + IN_INITIATIVE),
             post(ONE + "/networks").form("found-network" + IN_INITIATIVE).creates("network"),
-            post("/networks/{network}/join").form("join-network?about={network}"),
-            post("/networks/{network}/leave").form("leave-network?about={network}"),
+            joinNetwork(),
+            post("/networks/{network}/leave")
+                    .form("leave-network?about={network}")
+                    .then(joinNetwork().when(it -> it.chamber.chance(50))),
             post("/networks/{network}/events").form("record-network-event?about={network}"),
             post(ONE + "/encounters")
                     .form(
@@ -79,7 +89,8 @@ final class RecordOperations {
                                     it.chamber.day(40)))
                     .creates("event")
                     .essential(),
-            post(ENCOUNTER + "/changes").form("change-encounter?about={encounter}"),
+            post(ENCOUNTER + "/changes")
+                    .form("change-encounter?about={encounter}", it -> Map.of("place", it.chamber.unique("Salón"))),
             post(ENCOUNTER + "/call-off").form("call-off-encounter?about={encounter}"),
             post(ENCOUNTER + "/answers").form("note-guest?about={encounter}"),
             post(ENCOUNTER + "/deals").form("record-deal?about={encounter}"),
@@ -148,4 +159,8 @@ final class RecordOperations {
                     .form("write-finding" + IN_INITIATIVE, it -> Map.of("entry", NullNode.getInstance())));
 
     private RecordOperations() {}
+
+    private static Operation joinNetwork() {
+        return post("/networks/{network}/join").form("join-network?about={network}");
+    }
 }
