@@ -3,4 +3,4 @@ package org.hito.initiative;
 import java.util.UUID;
 
 /** An initiative was entered by mistake and has been annulled. Published in that transaction, after it was closed. */
-public record InitiativeAnnulled(UUID initiative, String grounds) {}
+public record InitiativeAnnulled(UUID initiative) {}

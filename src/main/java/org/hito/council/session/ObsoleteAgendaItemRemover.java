@@ -2,7 +2,7 @@ package org.hito.council.session;
 
 import java.util.List;
 import java.util.UUID;
-import org.hito.initiative.InitiativeAnnulled;
+import org.hito.initiative.InitiativeClosed;
 import org.springframework.context.MessageSource;
 import org.springframework.context.event.EventListener;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -46,10 +46,7 @@ class ObsoleteAgendaItemRemover {
 
     /** The reasons for a withdrawal stay out of the session's record, which members with a conflict of interest read too. */
     void removeWithdrawn(UUID item) {
-        remove(item, messages.getMessage("council.session.point-withdrawn", null, LocaleContextHolder.getLocale()));
-    }
-
-    private void remove(UUID item, String grounds) {
+        String grounds = messages.getMessage("council.session.point-withdrawn", null, LocaleContextHolder.getLocale());
         for (Session session : lock(item)) {
             session.waiting().stream()
                     .filter(point -> point.item().equals(item))
@@ -59,11 +56,11 @@ class ObsoleteAgendaItemRemover {
     }
 
     @EventListener
-    void on(InitiativeAnnulled event) {
+    void on(InitiativeClosed event) {
         jdbc.sql("SELECT id FROM council_item WHERE initiative = ? ORDER BY id")
                 .param(event.initiative())
                 .query(UUID.class)
                 .list()
-                .forEach(item -> remove(item, event.grounds()));
+                .forEach(this::removeWithdrawn);
     }
 }

@@ -73,7 +73,7 @@ public class InitiativeExcluder {
         requireUnused(initiative);
         AuditEntry entry = exclude(initiative, Exclusion.ANNULLED, ExclusionRecords.ANNULLED, grounds);
         annulments.add(TYPE, initiative, grounds, null, entry.with(ExclusionRecords.INITIATIVE, initiative.toString()));
-        turn.announce(new InitiativeAnnulled(initiative, grounds));
+        turn.announce(new InitiativeAnnulled(initiative));
     }
 
     void markAsTrial(UUID initiative, String grounds) {

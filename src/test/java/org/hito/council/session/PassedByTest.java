@@ -5,6 +5,7 @@ import static org.assertj.core.groups.Tuple.tuple;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 
+import com.jayway.jsonpath.JsonPath;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -19,6 +20,8 @@ import org.hito.testing.As;
 import org.hito.testing.CouncilCommands;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.MockMvc;
@@ -78,6 +81,28 @@ class PassedByTest {
                 .extracting(Difference::trail, Difference::table, Difference::path)
                 .containsExactly(tuple("APPROVE", "ABSTAIN", "/rounds/" + round));
         rewrite(round, council.seats().get(1), Vote.APPROVE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aClosedInitiativeLeavesTheAgenda(boolean begun) {
+        Before council = scene.council(3);
+        UUID secretary = scene.secretary(council);
+        String session = client.convened(secretary, council.body());
+        if (begun) {
+            client.ok(secretary, post(session + "/attendance"), client.attendance(3, "0", "1", "2"));
+        }
+
+        client.ok(
+                council.director(),
+                post("/api/initiatives/" + council.initiative() + "/withdraw"),
+                "{\"grounds\":\"Nadie la sostiene\"}");
+
+        String agenda = client.text(secretary, get(session));
+        assertThat(JsonPath.<List<String>>read(agenda, "$.agenda[?(@.initiative.id)].status"))
+                .containsExactly("LEFT_OUT");
+        assertThat(agenda).doesNotContain("Nadie la sostiene");
+        assertThat(differences(council)).isEmpty();
     }
 
     @Test
