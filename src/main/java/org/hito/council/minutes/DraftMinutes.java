@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Position;
 import org.hito.council.body.Seat;
@@ -40,6 +41,7 @@ class DraftMinutes {
     private final CanonicalMinutesText canonical;
     private final MinutesAuditWriter auditLog;
     private final Bodies bodies;
+    private final FilledSeatHistory seatHistory;
     private final MessageSource texts;
     private final CommunityCalendar calendar;
     private final ApplicationEventPublisher events;
@@ -52,6 +54,7 @@ class DraftMinutes {
             CanonicalMinutesText canonical,
             MinutesAuditWriter auditLog,
             Bodies bodies,
+            FilledSeatHistory seatHistory,
             MessageSource texts,
             CommunityCalendar calendar,
             ApplicationEventPublisher events,
@@ -62,6 +65,7 @@ class DraftMinutes {
         this.canonical = canonical;
         this.auditLog = auditLog;
         this.bodies = bodies;
+        this.seatHistory = seatHistory;
         this.texts = texts;
         this.calendar = calendar;
         this.events = events;
@@ -125,17 +129,19 @@ class DraftMinutes {
                 .write(number);
     }
 
-    /** Returns the person who presided or, if nobody did, the holder of the chair, or else the first member. */
+    /** Returns the person who presided or, if nobody did, the holder of the chair, the first member, or else one who has left. */
     private UUID presided(Session session) {
         return session.seats().stream()
                 .filter(it -> it.position() == Position.CHAIR)
                 .map(DraftMinutes::occupant)
                 .filter(Objects::nonNull)
                 .findFirst()
-                .or(() -> bodies.seats(session.body()).stream()
-                        .sorted(Comparator.comparing(it -> it.position() != Position.CHAIR))
-                        .map(Seat::holder)
-                        .filter(Objects::nonNull)
+                .or(() -> Stream.concat(
+                                bodies.seats(session.body()).stream()
+                                        .sorted(Comparator.comparing(it -> it.position() != Position.CHAIR))
+                                        .map(Seat::holder)
+                                        .filter(Objects::nonNull),
+                                seatHistory.everyHolder(session))
                         .filter(it -> !it.equals(session.secretarySigner()))
                         .findFirst())
                 .orElseThrow(() -> new StateConflict("problem.minutes-without-chair"));

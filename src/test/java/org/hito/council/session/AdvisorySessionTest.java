@@ -13,6 +13,7 @@ import org.hito.audit.RecordCheck;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.FirmPost;
 import org.hito.council.body.SeatAdvisers;
+import org.hito.council.minutes.MinutesList;
 import org.hito.council.round.CouncilScene;
 import org.hito.council.round.CouncilScene.Before;
 import org.hito.initiative.Initiatives;
@@ -26,6 +27,8 @@ import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
 import tools.jackson.databind.JsonNode;
@@ -53,6 +56,9 @@ class AdvisorySessionTest {
 
     @Autowired
     CouncilCommands councils;
+
+    @Autowired
+    MinutesList minutesList;
 
     @Autowired
     SessionClient client;
@@ -233,28 +239,31 @@ class AdvisorySessionTest {
         assertThat(records.compare()).noneMatch(it -> it.stream().equals("body:" + council));
     }
 
-    @Test
-    void aSessionThatNobodyAttendedCanBeClosed() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSessionThatNobodyAttendedCanBeClosed(boolean allHaveLeft) {
         String session = client.convened(director, council);
         clock.moveTo(client.planned(session, director));
         client.ok(director, post(session + "/attendance"), client.attendance(3));
+        if (allHaveLeft) {
+            vacateAllSeats();
+        }
 
         client.ok(director, post(session + "/close"), null);
 
-        String minutes = "/api/minutes/"
-                + read(director, "/api/minutes?body=" + council)
-                        .at("/items/0/id")
-                        .asString();
-        assertThat(advisers)
-                .filteredOn(it -> read(it, minutes).path("may").toString().contains("approve"))
-                .hasSize(1);
+        String minutes =
+                read(director, "/api/minutes?body=" + council).at("/items/0/id").asString();
+        UUID signer = minutesList.find(UUID.fromString(minutes)).orElseThrow().chair();
+        assertThat(signer).isIn(allHaveLeft ? advisers : advisers.subList(0, 1));
+        assertThat(read(signer, "/api/minutes/" + minutes).path("may").toString())
+                .contains("approve");
     }
 
     @Test
     void aSessionCannotBeginWithoutMembers() {
         String session = client.convened(director, council);
         clock.moveTo(client.planned(session, director));
-        scene.run(promoters.admin(), () -> bodies.seats(council).forEach(it -> councils.vacate(it.id())));
+        vacateAllSeats();
 
         client.refused(409, director, post(session + "/attendance"), "{\"data\":{\"seats\":[]}}");
 
@@ -264,6 +273,10 @@ class AdvisorySessionTest {
         assertThat(page(director, session.substring("/api".length())))
                 .contains("el consejo no tiene miembros")
                 .doesNotContain("Comenzar la sesión");
+    }
+
+    private void vacateAllSeats() {
+        scene.run(promoters.admin(), () -> bodies.seats(council).forEach(it -> councils.vacate(it.id())));
     }
 
     /** Only the second adviser attends, and only the first point is reached. Returns the id of the minutes. */
