@@ -107,6 +107,7 @@ record Answers(Chamber chamber, String form, Map<String, ?> fixed) implements Sc
         }
         return switch (key) {
             case "contributor" -> chamber.pick(list.equals("contributions") || chamber.chance(30) ? FIRMS : FUNDERS);
+            case "waitsFor" -> "";
             case "payee" -> chamber.mistake(5) ? chamber.pick(FIRMS) : "Litografía Central";
             case "name", "firm", "actor" -> name(list, row);
             case "grounds", "purpose", "subject", "title", "followUp" ->

@@ -247,7 +247,7 @@ final class Attempt {
                         .body()
                 : subject(subject.list());
         JsonNode items = list.at(subject.items());
-        return items.isArray() ? Chamber.ordered(items.valueStream()) : List.of();
+        return items.isArray() ? chamber.client.ordered(items) : List.of();
     }
 
     private String names() {

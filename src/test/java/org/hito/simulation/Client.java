@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +34,7 @@ import org.springframework.test.web.servlet.request.MockMvcRequestBuilders;
 import org.springframework.test.web.servlet.request.RequestPostProcessor;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.StringUtils;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -59,6 +61,7 @@ final class Client {
     private final List<String> log = new ArrayList<>();
     private final Map<String, String> tokens = new HashMap<>();
     private final Map<String, Reply> readSinceLastWrite = new HashMap<>();
+    private final Map<JsonNode, List<JsonNode>> orderedSinceLastWrite = new IdentityHashMap<>();
 
     Client(ApplicationContext hito, Coverage coverage) {
         this.mvc = hito.getBean(MockMvc.class);
@@ -144,6 +147,12 @@ final class Client {
 
     void forgetReads() {
         readSinceLastWrite.clear();
+        orderedSinceLastWrite.clear();
+    }
+
+    /** Sorts an array of a response only once, because people choose from it many times. */
+    List<JsonNode> ordered(JsonNode array) {
+        return orderedSinceLastWrite.computeIfAbsent(array, it -> Chamber.ordered(it.valueStream()));
     }
 
     void note(String step) {

@@ -71,9 +71,15 @@ final class PassingTime {
     private void run(DueJob job) {
         clock.moveTo((job.due().isAfter(clock.instant()) ? job.due() : clock.instant()).plusSeconds(1));
         chamber.client.note("timer " + job.element());
-        assertThat(runner.run(job.id()))
-                .as("the job at %s has succeeded", job.element())
-                .isTrue();
+        if (!runner.run(job.id())) {
+            // A timer that is no longer due is moved, which is no failure.
+            assertThat(jdbc.sql("SELECT exception_msg_ FROM act_ru_job WHERE id_ = ? AND exception_msg_ IS NOT NULL")
+                            .param(job.id())
+                            .query(String.class)
+                            .optional())
+                    .as("the failure of the job at %s", job.element())
+                    .isEmpty();
+        }
     }
 
     private Optional<DueJob> next(Instant end) {

@@ -82,7 +82,6 @@ final class Tasks {
                     .put("start", LocalDate.parse(end).plusDays(7).toString())
                     .put("end", LocalDate.parse(end).plusDays(30).toString())
                     .put("waits", true));
-            actions.forEach(it -> ((ObjectNode) it).remove("waitsFor"));
         }
         return Map.of("data", data);
     }
