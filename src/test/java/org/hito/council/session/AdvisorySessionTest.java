@@ -272,7 +272,7 @@ class AdvisorySessionTest {
                 .doesNotContain("attendance");
         assertThat(page(director, session.substring("/api".length())))
                 .contains("el consejo no tiene miembros")
-                .doesNotContain("Comenzar la sesión");
+                .doesNotContain("Comenzar la sesión", "para que registren la asistencia");
     }
 
     private void vacateAllSeats() {
