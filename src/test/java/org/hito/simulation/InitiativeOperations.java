@@ -148,7 +148,7 @@ final class InitiativeOperations {
             post(ONE + "/direction").by(Who.DIRECTOR).form("name-director?initiative={initiative}"),
             post(ONE + "/direction")
                     .by(Who.ADMIN)
-                    .when(it -> !Who.everybody(it.chamber).contains(it.fill("{initiative/director}")))
+                    .when(InitiativeOperations::hasLostItsDirector)
                     .form("name-director?initiative={initiative}", it -> Map.of("kind", "SUCCESSOR"))
                     .essential()
                     .remedy(),
@@ -170,6 +170,12 @@ final class InitiativeOperations {
                 .filter(is("/status", "CLOSED").negate().and(is("/demo", "false")))
                 .count();
         return open == 0 || attempt.chamber.chance(open == 1 ? 40 : open == 2 ? 10 : 2);
+    }
+
+    /** Opening a closed account again does not bring its holder back into the team. */
+    private static boolean hasLostItsDirector(Attempt attempt) {
+        return attempt.chamber.all(attempt.fill(ONE + "/team")).stream()
+                .noneMatch(is("/person", attempt.fill("{initiative/director}")).and(is("/active", "true")));
     }
 
     private static Operation changeCouncil() {
