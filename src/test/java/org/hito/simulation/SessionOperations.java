@@ -107,7 +107,11 @@ final class SessionOperations {
                             .by("{voter/person}"))
                     .weight(3)
                     .essential(),
-            during("/items/{point}/count").where("point", OPEN).weight(2).remedy(),
+            during("/items/{point}/count")
+                    .by(Who.PRESIDING)
+                    .where("point", OPEN)
+                    .weight(2)
+                    .remedy(),
             during("/close")
                     .when(it -> it.chamber.chance(40))
                     .with(it -> Map.of("data", Map.of()))

@@ -25,6 +25,8 @@ enum Who {
     MEMBER(attempt -> seated(attempt, "CHAIR", "MEMBER")),
     OFFICER(attempt -> Stream.concat(seated(attempt, "CHAIR"), secretaries(attempt))),
     SESSION_OFFICER(attempt -> offered(attempt, "/sessions/{session}", "cancel", "close", "attendance")),
+    /** A regular officer for whom somebody else acts only records attendance. */
+    PRESIDING(attempt -> offered(attempt, "/sessions/{session}", "close")),
     DRAFTER(attempt -> offered(attempt, "/minutes/{minutes}/draft", "word")),
     SIGNER(attempt -> offered(attempt, "/minutes/{minutes}", "sign", "correct")),
     ANYBODY(attempt -> everybody(attempt.chamber).stream());
