@@ -40,7 +40,7 @@ public class Contributions {
     private final CurrentUser currentUser;
     private final CommunityCalendar calendar;
     private final Clock clock;
-    private final ClosedYearGuard changes;
+    private final ClosedYearGuard closedYearGuard;
     private final PledgeChanges pledgeChanges;
 
     Contributions(
@@ -50,7 +50,7 @@ public class Contributions {
             CurrentUser currentUser,
             CommunityCalendar calendar,
             Clock clock,
-            ClosedYearGuard changes,
+            ClosedYearGuard closedYearGuard,
             PledgeChanges pledgeChanges) {
         this.table = table;
         this.movements = movements;
@@ -58,7 +58,7 @@ public class Contributions {
         this.currentUser = currentUser;
         this.calendar = calendar;
         this.clock = clock;
-        this.changes = changes;
+        this.closedYearGuard = closedYearGuard;
         this.pledgeChanges = pledgeChanges;
     }
 
@@ -109,18 +109,31 @@ public class Contributions {
      */
     @Transactional(propagation = Propagation.MANDATORY)
     public Contribution pledge(UUID initiative, @Nullable UUID project, String form, PledgeTerms pledgeTerms) {
-        return pledge(initiative, project, form, pledgeTerms, null);
+        closedYearGuard.requireOpen(initiative, affectedDays(pledgeTerms));
+        return add(initiative, project, form, pledgeTerms);
     }
 
     /** @param grounds the reason for a pledge in a closed year */
     Contribution pledge(
             UUID initiative, @Nullable UUID project, String form, PledgeTerms pledgeTerms, @Nullable String grounds) {
-        LocalDate day = Objects.requireNonNullElseGet(pledgeTerms.pledgedOn(), calendar::today);
-        changes.announce(initiative, grounds, day, Objects.requireNonNullElse(pledgeTerms.due(), day));
+        closedYearGuard.announce(initiative, grounds, affectedDays(pledgeTerms));
+        return add(initiative, project, form, pledgeTerms);
+    }
+
+    private LocalDate[] affectedDays(PledgeTerms pledgeTerms) {
+        LocalDate day = pledgeDay(pledgeTerms);
+        return new LocalDate[] {day, Objects.requireNonNullElse(pledgeTerms.due(), day)};
+    }
+
+    private LocalDate pledgeDay(PledgeTerms pledgeTerms) {
+        return Objects.requireNonNullElseGet(pledgeTerms.pledgedOn(), calendar::today);
+    }
+
+    private Contribution add(UUID initiative, @Nullable UUID project, String form, PledgeTerms pledgeTerms) {
         UUID id = UUID.randomUUID();
         table.add(id, initiative, project, form, pledgeTerms, now());
         if (pledgeTerms.received()) {
-            receive(id, form, day, pledgeTerms.amount(), pledgeTerms.purpose());
+            receive(id, form, pledgeDay(pledgeTerms), pledgeTerms.amount(), pledgeTerms.purpose());
         }
         Contribution made = get(id);
         auditLog.promised(made, movements.byForm(id));
@@ -163,7 +176,7 @@ public class Contributions {
     }
 
     void drop(Contribution it) {
-        changes.announce(it.initiative(), null, it.day(), it.expectedOn());
+        closedYearGuard.requireOpen(it.initiative(), it.day(), it.expectedOn());
         Instant now = now();
         table.withdraw(it.id(), now);
         auditLog.dropped(it, now);
@@ -178,9 +191,8 @@ public class Contributions {
     }
 
     private Contribution changed(Contribution before, String form, PledgeTerms pledgeTerms) {
-        changes.announce(
+        closedYearGuard.requireOpen(
                 before.initiative(),
-                null,
                 before.day(),
                 before.expectedOn(),
                 Objects.requireNonNullElse(pledgeTerms.due(), before.day()));
@@ -216,7 +228,7 @@ public class Contributions {
             return false;
         }
         LocalDate day = Objects.requireNonNullElseGet(now.pledgedOn(), calendar::today);
-        changes.announce(now.initiative(), null, now.day(), day);
+        closedYearGuard.requireOpen(now.initiative(), now.day(), day);
         movements.undo(now.id(), form);
         if (pledgeTerms.received()) {
             receive(now.id(), form, day, now.amount(), now.purpose());

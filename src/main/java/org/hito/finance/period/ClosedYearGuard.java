@@ -62,6 +62,17 @@ public class ClosedYearGuard {
         events.publishEvent(new MoneyChanged(initiative, Collections.min(List.of(days))));
     }
 
+    /** The same for a change without a field for reasons, such as a task's form. Nobody makes it while the year is closed. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void requireOpen(UUID initiative, LocalDate... days) {
+        List<ClosedYear> closed = affected(initiative, days);
+        if (!closed.isEmpty()) {
+            throw new StateConflict(
+                    "problem.year-closed-reopen", String.valueOf(closed.get(0).year()));
+        }
+        events.publishEvent(new MoneyChanged(initiative, Collections.min(List.of(days))));
+    }
+
     /** Whether the current user may change the money of these days, given a reason. */
     public Permission permission(UUID initiative, LocalDate... days) {
         return permission(affected(initiative, days));

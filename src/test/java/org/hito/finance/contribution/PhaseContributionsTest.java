@@ -1,6 +1,8 @@
 package org.hito.finance.contribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 
 import java.math.BigDecimal;
 import java.time.LocalDate;
@@ -15,6 +17,9 @@ import org.hito.organisation.register.Commitment;
 import org.hito.organisation.register.CommitmentKind;
 import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.ParticipantRegister;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.StateConflict;
+import org.hito.testing.Answer;
 import org.hito.testing.Api;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
@@ -55,6 +60,9 @@ class PhaseContributionsTest {
 
     @Autowired
     As as;
+
+    @Autowired
+    CommunityCalendar calendar;
 
     private Stage stage;
 
@@ -225,6 +233,26 @@ class PhaseContributionsTest {
 
         assertThat(contributions.hasOneOfAFirm(project)).isTrue();
         assertThat(contributions.ofProject(project)).hasSize(1);
+    }
+
+    @Test
+    void aFormThatChangesAClosedYearAsksToReopenIt() {
+        LocalDate lastYear = calendar.today().minusYears(1);
+        in(() -> {
+            resources.recordCommitments(stage.initiative(), List.of(money("Alcaldía", "30")), lastYear);
+            return true;
+        });
+        Answer.of(
+                mvc,
+                302,
+                post("/initiatives/" + stage.initiative() + "/closed-years")
+                        .param("year", String.valueOf(lastYear.getYear()))
+                        .with(as.visitor(stage.director())));
+
+        assertThatExceptionOfType(StateConflict.class)
+                .isThrownBy(() -> secured(told("Alcaldía", 100, ContributionStatus.PROMISED)))
+                .extracting(StateConflict::messageKey)
+                .isEqualTo("problem.year-closed-reopen");
     }
 
     private void stand(UUID project, String organisation) {
