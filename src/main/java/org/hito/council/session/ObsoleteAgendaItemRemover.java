@@ -57,7 +57,14 @@ class ObsoleteAgendaItemRemover {
 
     @EventListener
     void on(InitiativeClosed event) {
-        jdbc.sql("SELECT id FROM council_item WHERE initiative = ? ORDER BY id")
+        jdbc.sql(
+                        """
+                        SELECT id FROM council_item i
+                        WHERE initiative = ?
+                          AND (EXISTS (SELECT FROM council_session_point p WHERE p.item = i.id AND p.status = 'WAITING')
+                            OR EXISTS (SELECT FROM council_agenda_proposal p WHERE p.item = i.id))
+                        ORDER BY id
+                        """)
                 .param(event.initiative())
                 .query(UUID.class)
                 .list()

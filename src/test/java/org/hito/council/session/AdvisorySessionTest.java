@@ -31,6 +31,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
+import org.springframework.test.web.servlet.assertj.MockMvcTester;
+import org.springframework.test.web.servlet.assertj.MvcTestResult;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -255,8 +257,7 @@ class AdvisorySessionTest {
                 read(director, "/api/minutes?body=" + council).at("/items/0/id").asString();
         UUID signer = minutesList.find(UUID.fromString(minutes)).orElseThrow().chair();
         assertThat(signer).isIn(allHaveLeft ? advisers : advisers.subList(0, 1));
-        assertThat(read(signer, "/api/minutes/" + minutes).path("may").toString())
-                .contains("approve");
+        assertThat(advisers).filteredOn(it -> mayApprove(it, minutes)).containsExactly(signer);
     }
 
     @Test
@@ -290,6 +291,15 @@ class AdvisorySessionTest {
 
     private String data(ObjectNode answers) {
         return json.createObjectNode().set("data", answers).toString();
+    }
+
+    private boolean mayApprove(UUID person, String minutes) {
+        MvcTestResult result = MockMvcTester.create(mvc)
+                .perform(get("/api/minutes/" + minutes).with(As.withToken(client.token(person))));
+        return json.readTree(result.getResponse().getContentAsByteArray())
+                .path("may")
+                .toString()
+                .contains("approve");
     }
 
     private JsonNode read(UUID reader, String path) {

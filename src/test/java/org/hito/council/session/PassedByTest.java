@@ -106,6 +106,23 @@ class PassedByTest {
     }
 
     @Test
+    void thePointOfAnInitiativeOnHoldSaysWhyItCannotBeOpened() {
+        Before council = scene.council(3);
+        UUID secretary = scene.secretary(council);
+        String session = client.convened(secretary, council.body());
+        client.ok(secretary, post(session + "/attendance"), client.attendance(3, "0", "1", "2"));
+
+        client.ok(
+                council.director(),
+                post("/api/initiatives/" + council.initiative() + "/hold"),
+                "{\"grounds\":\"Faltan recursos\"}");
+
+        assertThat(Answer.of(mvc, 200, get(session.substring("/api".length())).with(as.visitor(secretary))))
+                .contains("La iniciativa está en pausa")
+                .doesNotContain("Abrir este punto");
+    }
+
+    @Test
     void sessionRemindersDisappearOnceTheyNoLongerApply() {
         Before council = scene.council(3);
         UUID secretary = scene.secretary(council);
