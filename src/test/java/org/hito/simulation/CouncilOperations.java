@@ -25,7 +25,7 @@ final class CouncilOperations {
             onOpenRound("/adjourn", Who.CHAIR).groundsAndMaybeUntil(25, 60).offeredAs("adjourn"),
             post(ROUND + "/resume")
                     .by(Who.CHAIR)
-                    .where("round", is("/status", "HELD"))
+                    .when(CouncilOperations::chooseAdjourned)
                     .offeredAs("resume")
                     .weight(3)
                     .essential()
@@ -150,9 +150,26 @@ final class CouncilOperations {
         return body.path("seats").valueStream().anyMatch(is("/position", "CHAIR"));
     }
 
+    /** An adjourned round keeps its status after a later round has taken up its matter. */
+    static boolean chooseAdjourned(Attempt attempt) {
+        List<JsonNode> rounds = attempt.chamber.all("/rounds");
+        attempt.on(
+                "round",
+                attempt.chamber.pick(rounds.stream()
+                        .filter(is("/status", "HELD"))
+                        .filter(held -> rounds.stream()
+                                .filter(is("/item/id", text(held, "/item/id")))
+                                .noneMatch(it -> it.path("number").asInt()
+                                        > held.path("number").asInt()))
+                        .toList()));
+        return true;
+    }
+
     private static Map<String, ?> election(Attempt attempt) {
-        List<String> candidates = Chamber.ordered(
-                        attempt.subject("body").path("seats").valueStream())
+        List<String> candidates = attempt
+                .chamber
+                .client
+                .ordered(attempt.subject("body").path("seats"))
                 .stream()
                 .filter(it -> it.hasNonNull("person"))
                 .map(it -> text(it, "/seat"))

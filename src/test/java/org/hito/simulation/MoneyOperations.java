@@ -84,6 +84,12 @@ final class MoneyOperations {
                     .by(Who.DIRECTOR)
                     .with(it -> Map.of("year", it.chamber.today().getYear() - it.chamber.between(1, 2)))
                     .creates("closed-year"),
+            // A task's form has no field for the reasons to change a closed year.
+            post("/records/closed-year/{closing}/annul")
+                    .by(Who.ANY_DIRECTOR)
+                    .when(MoneyOperations::chooseClosedYear)
+                    .grounds()
+                    .remedy(),
             post("/actors/{contribution/organisation/id}/statements")
                     .by(Who.DIRECTOR)
                     .with(it -> Map.of(
@@ -94,5 +100,14 @@ final class MoneyOperations {
 
     private static Object correction(Attempt attempt, Map<String, ?> data) {
         return Map.of("data", data, "grounds", attempt.grounds());
+    }
+
+    private static boolean chooseClosedYear(Attempt attempt) {
+        List<Chamber.Entered> closings = attempt.chamber.entered.stream()
+                .filter(it -> it.type().equals("closed-year"))
+                .toList();
+        Chamber.Entered closing = attempt.chamber.pick(closings);
+        attempt.variable("closing", closing.id());
+        return true;
     }
 }

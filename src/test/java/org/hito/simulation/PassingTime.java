@@ -73,8 +73,12 @@ final class PassingTime {
         chamber.client.note("timer " + job.element());
         if (!runner.run(job.id())) {
             // A timer that is no longer due is moved, which is no failure.
-            assertThat(jdbc.sql("SELECT exception_msg_ FROM act_ru_job WHERE id_ = ? AND exception_msg_ IS NOT NULL")
-                            .param(job.id())
+            assertThat(jdbc.sql(
+                                    """
+                                    SELECT coalesce(exception_msg_, 'It is still due') FROM act_ru_job
+                                    WHERE id_ = ? AND (exception_msg_ IS NOT NULL OR duedate_ IS NULL OR duedate_ <= ?)
+                                    """)
+                            .params(job.id(), Timestamp.from(job.due()))
                             .query(String.class)
                             .optional())
                     .as("the failure of the job at %s", job.element())

@@ -78,7 +78,7 @@ final class Progress {
         }
     }
 
-    /** Returns whether a completed task has moved a goal on. */
+    /** Returns whether a task was completed. */
     private boolean work(List<Open> goals) {
         refusals.clear();
         boolean moved = false;
@@ -93,15 +93,10 @@ final class Progress {
                     break;
                 }
                 tried.add(text(task.get(), "/id"));
-                moved |= complete(person, task.get()) && isProgress(task.get(), goals);
+                moved |= complete(person, task.get());
             }
         }
         return moved;
-    }
-
-    /** Sessions can follow each other daily, and must not keep the time that a year needs from passing. */
-    private static boolean isProgress(JsonNode task, List<Open> goals) {
-        return goals.stream().anyMatch(it -> it.initiative().equals(text(task, "/initiative/id")));
     }
 
     /** Years follow each other for ever, so nobody plans one that began after the mistakes. */

@@ -79,19 +79,10 @@ final class RecordOperations {
                     .form("leave-network?about={network}")
                     .then(joinNetwork().when(it -> it.chamber.chance(50))),
             post("/networks/{network}/events").form("record-network-event?about={network}"),
-            post(ONE + "/encounters")
-                    .form(
-                            "convene-encounter" + IN_INITIATIVE,
-                            it -> Map.of(
-                                    "firstDay",
-                                    it.chamber.day(it.chamber.between(0, 40)),
-                                    "lastDay",
-                                    it.chamber.day(40)))
-                    .creates("event")
-                    .essential(),
+            convene().creates("event").essential(),
             post(ENCOUNTER + "/changes")
                     .form("change-encounter?about={encounter}", it -> Map.of("place", it.chamber.unique("Salón"))),
-            post(ENCOUNTER + "/call-off").form("call-off-encounter?about={encounter}"),
+            convene().then(post("/encounters/{last/id}/call-off").form("call-off-encounter?about={last/id}")),
             post(ENCOUNTER + "/answers").form("note-guest?about={encounter}"),
             post(ENCOUNTER + "/deals").form("record-deal?about={encounter}"),
             post("/commitments/{commitment}/result").form("check-commitments?about={commitment}"));
@@ -159,6 +150,14 @@ final class RecordOperations {
                     .form("write-finding" + IN_INITIATIVE, it -> Map.of("entry", NullNode.getInstance())));
 
     private RecordOperations() {}
+
+    private static Operation convene() {
+        return post(ONE + "/encounters")
+                .form(
+                        "convene-encounter" + IN_INITIATIVE,
+                        it -> Map.of(
+                                "firstDay", it.chamber.day(it.chamber.between(0, 40)), "lastDay", it.chamber.day(40)));
+    }
 
     private static Operation joinNetwork() {
         return post("/networks/{network}/join").form("join-network?about={network}");

@@ -38,8 +38,7 @@ final class SessionOperations {
             // The only way to go on with an adjourned matter from which the chair is recused.
             post("/sessions")
                     .by(Who.ANY_SECRETARY)
-                    .where("round", is("/status", "HELD"))
-                    .when(it -> it.subject("round").isObject()
+                    .when(it -> CouncilOperations.chooseAdjourned(it)
                             && it.chamber.all("/sessions").stream().noneMatch(CONVENED.or(OPEN)))
                     .with(SessionOperations::notice)
                     .remedy(),
