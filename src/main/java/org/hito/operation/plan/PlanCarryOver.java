@@ -61,7 +61,8 @@ public final class PlanCarryOver {
         if (!it.end().isBefore(start)) {
             return it.moved(start, it.end());
         }
-        LocalDate end = start.plusDays(ChronoUnit.DAYS.between(it.start(), it.end()));
+        // Earlier releases accepted activities that end before they start.
+        LocalDate end = start.plusDays(Math.max(0, ChronoUnit.DAYS.between(it.start(), it.end())));
         return it.moved(start, end.isAfter(last) && !start.isAfter(last) ? last : end);
     }
 }

@@ -1,6 +1,7 @@
 package org.hito.workflow.task;
 
 import java.time.LocalDate;
+import java.time.format.DateTimeParseException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,9 @@ public record Answers(ObjectNode data) {
     private static final String DAY = "day";
 
     private static final String HAPPENED = "past";
+
+    /** A date field's property: the key of the date beside it that starts its period. */
+    private static final String NOT_BEFORE = "notBefore";
 
     public Optional<LocalDate> day(String field) {
         return text(field).map(LocalDate::parse);
@@ -47,15 +51,35 @@ public record Answers(ObjectNode data) {
                 .toList();
     }
 
-    /** @param path with row numbers, as in errors */
-    record AnsweredDay(FormField field, String path, LocalDate day) {}
+    /** Returns an error for every period that ends before it starts. */
+    List<FieldError> inOrder(List<FormField> fields) {
+        return days(fields, "")
+                .flatMap(end -> end.start().filter(end.day()::isBefore).stream()
+                        .map(start -> FieldError.notBefore(end.path(), start)))
+                .toList();
+    }
+
+    /**
+     * @param path with row numbers, as in errors
+     * @param level the answers of its form, group or row
+     */
+    record AnsweredDay(FormField field, String path, LocalDate day, Answers level) {
+
+        private Optional<LocalDate> start() {
+            try {
+                return level.day(field.properties().getOrDefault(NOT_BEFORE, ""));
+            } catch (DateTimeParseException notADate) {
+                return Optional.empty();
+            }
+        }
+    }
 
     /** The dates that can be entered in these fields, including those in groups and lists. */
     Stream<AnsweredDay> days(List<FormField> fields, String prefix) {
         return fields.stream()
                 .filter(it -> !it.readonly())
                 .flatMap(it -> it.type() == FieldType.DATE
-                        ? day(it.key()).stream().map(day -> new AnsweredDay(it, prefix + it.key(), day))
+                        ? day(it.key()).stream().map(day -> new AnsweredDay(it, prefix + it.key(), day, this))
                         : inside(it).entrySet().stream()
                                 .flatMap(part -> part.getValue().days(it.children(), prefix + part.getKey())));
     }

@@ -69,7 +69,11 @@ public class FormSubmission {
         Answers answers = new Answers(outcome.data());
         errors.addAll(dates.errors(schema, answers, initial));
         Set<String> refused = errors.stream().map(FieldError::field).collect(Collectors.toSet());
-        Stream.concat(answers.notInFuture(schema.fields(), calendar).stream(), between.apply(answers).stream())
+        Stream.of(
+                        answers.notInFuture(schema.fields(), calendar),
+                        answers.inOrder(schema.fields()),
+                        between.apply(answers))
+                .flatMap(List::stream)
                 .filter(it -> !refused.contains(it.field()))
                 .distinct()
                 .forEach(errors::add);

@@ -50,6 +50,17 @@ class PlanCarryOverTest {
                         tuple(LocalDate.of(2027, 5, 3), LocalDate.of(2027, 6, 10)));
     }
 
+    @Test
+    void anActionThatEndsBeforeItStartsIsProposedForOneDay() {
+        List<YearAction> plan = PlanCarryOver.within(
+                List.of(action("Feria", "2026-10-29", "2025-12-23", false)),
+                JANUARY,
+                LocalDate.of(2027, 12, 31),
+                calendar);
+
+        assertThat(plan).extracting(YearAction::start, YearAction::end).containsExactly(tuple(JANUARY, JANUARY));
+    }
+
     private static YearAction action(String name, String start, String end, boolean waits) {
         return YearAction.planned(
                 StrategicAxis.INNOVATION,
