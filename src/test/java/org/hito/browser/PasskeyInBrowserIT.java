@@ -32,6 +32,14 @@ import org.springframework.test.web.servlet.MockMvc;
 class PasskeyInBrowserIT {
 
     private static final String PASSWORD = "cuatro hitos en marcha";
+    private static final String WITHOUT_VERIFICATION =
+            """
+            () => {
+              const get = navigator.credentials.get.bind(navigator.credentials);
+              navigator.credentials.get = ({ publicKey }) => get({ publicKey: { ...publicKey, userVerification: 'discouraged' } });
+              window.tampered = true;
+            }
+            """;
 
     @LocalServerPort
     int port;
@@ -130,6 +138,32 @@ class PasskeyInBrowserIT {
         }
     }
 
+    @Test
+    void aTouchSignsInButDoesNotSignMinutes() {
+        PersonView secretary = people.withPassword("toque-" + UUID.randomUUID(), PASSWORD, Role.SECRETARY);
+        String page = minutes.awaitingSignatureOf(secretary.id());
+
+        try (Visitor visitor = withDevice(Screen.DESK, false)) {
+            visitor.signIn(secretary.username(), PASSWORD);
+            visitor.open("/me/passkeys").page.fill("#label", "Llave USB");
+            visitor.press("form[data-passkey] button");
+            visitor.page.waitForSelector(".lines");
+            visitor.signOut();
+            visitor.signIn(secretary.username(), PASSWORD);
+            visitor.press("form[data-passkey] button");
+            visitor.page.waitForURL(url -> url.endsWith(port + "/"));
+
+            visitor.open(page).press("#sign a.btn");
+            // The server must refuse it, also if the browser does not.
+            visitor.page.evaluate(WITHOUT_VERIFICATION);
+            visitor.press("form[data-passkey] button");
+            visitor.page.waitForFunction("!window.tampered");
+
+            assertThat(visitor.path()).doesNotStartWith(page);
+            assertThat(visitor.open(page).text()).contains("Confirmar con mi llave");
+        }
+    }
+
     private void demand(String value) throws Exception {
         mvc.perform(put("/api/community/PASSKEYS")
                         .contentType(MediaType.APPLICATION_JSON)
@@ -138,8 +172,12 @@ class PasskeyInBrowserIT {
                 .andExpect(status().isOk());
     }
 
-    /** Browsers support passkeys for host names, but not for IP addresses. */
     private Visitor withDevice(Screen screen) {
+        return withDevice(screen, true);
+    }
+
+    /** Browsers support passkeys for host names, but not for IP addresses. */
+    private Visitor withDevice(Screen screen, boolean hasPin) {
         Visitor visitor = new Visitor("http://localhost:" + port, screen);
         CDPSession devices = visitor.page.context().newCDPSession(visitor.page);
         devices.send("WebAuthn.enable");
@@ -147,8 +185,8 @@ class PasskeyInBrowserIT {
         device.addProperty("protocol", "ctap2");
         device.addProperty("transport", "internal");
         device.addProperty("hasResidentKey", true);
-        device.addProperty("hasUserVerification", true);
-        device.addProperty("isUserVerified", true);
+        device.addProperty("hasUserVerification", hasPin);
+        device.addProperty("isUserVerified", hasPin);
         JsonObject options = new JsonObject();
         options.add("options", device);
         devices.send("WebAuthn.addVirtualAuthenticator", options);

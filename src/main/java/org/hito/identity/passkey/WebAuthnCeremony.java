@@ -49,10 +49,13 @@ public class WebAuthnCeremony {
                         PersonAuthentication.forRequest(person, null)));
     }
 
-    public PublicKeyCredentialRequestOptions requestOptions(PersonView person, PasskeyOrigin passkeyOrigin) {
-        return operationsFor(passkeyOrigin)
-                .createCredentialRequestOptions(new ImmutablePublicKeyCredentialRequestOptionsRequest(
-                        PersonAuthentication.forRequest(person, null)));
+    /** @param verification whether the device must ask for its PIN or fingerprint. {@link #verify} enforces it */
+    public PublicKeyCredentialRequestOptions requestOptions(
+            PersonView person, PasskeyOrigin passkeyOrigin, UserVerificationRequirement verification) {
+        Webauthn4JRelyingPartyOperations operations = operationsFor(passkeyOrigin);
+        operations.setCustomizeRequestOptions(options -> options.userVerification(verification));
+        return operations.createCredentialRequestOptions(
+                new ImmutablePublicKeyCredentialRequestOptionsRequest(PersonAuthentication.forRequest(person, null)));
     }
 
     /** Registers the passkey. Returns false if the response is rejected. */

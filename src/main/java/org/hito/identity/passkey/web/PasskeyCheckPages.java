@@ -37,7 +37,7 @@ class PasskeyCheckPages {
     ModelAndView show(@RequestParam @Nullable String to, HttpServletRequest request) {
         ModelAndView page = new ModelAndView("identity/passkey-check", "to", ReturnPath.checked(to));
         return checks.isOffered(IdentityCheck.PASSKEY)
-                ? forms.withRequestOptions(page, people.current(), request)
+                ? forms.withRequestOptions(page, people.current(), PasskeyForms.Purpose.IDENTITY_CHECK, request)
                 : page;
     }
 
@@ -46,7 +46,7 @@ class PasskeyCheckPages {
             @RequestParam(defaultValue = "") @Verbatim String credential,
             @RequestParam @Nullable String to,
             HttpServletRequest request) {
-        if (forms.verify(people.current(), credential, request)) {
+        if (forms.verify(people.current(), credential, PasskeyForms.Purpose.IDENTITY_CHECK, request)) {
             checks.pass(ReturnPath.checked(to), IdentityCheck.PASSKEY);
             return new ModelAndView("redirect:" + ReturnPath.checked(to));
         }

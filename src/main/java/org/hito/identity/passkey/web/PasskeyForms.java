@@ -13,6 +13,7 @@ import org.springframework.security.web.webauthn.api.AuthenticatorAttestationRes
 import org.springframework.security.web.webauthn.api.PublicKeyCredential;
 import org.springframework.security.web.webauthn.api.PublicKeyCredentialCreationOptions;
 import org.springframework.security.web.webauthn.api.PublicKeyCredentialRequestOptions;
+import org.springframework.security.web.webauthn.api.UserVerificationRequirement;
 import org.springframework.security.web.webauthn.jackson.WebauthnJacksonModule;
 import org.springframework.stereotype.Component;
 import org.springframework.web.servlet.ModelAndView;
@@ -23,6 +24,21 @@ import tools.jackson.databind.json.JsonMapper;
 /** Prepares and reads WebAuthn forms. The challenge goes into the page and the session, and is valid for one response. */
 @Component
 class PasskeyForms {
+
+    /** Why a passkey is asked for. */
+    enum Purpose {
+        /** The password came first, so a touch is enough. */
+        SIGN_IN(UserVerificationRequirement.PREFERRED),
+        /** The passkey stands alone, as in signing minutes, so it needs its PIN or fingerprint. */
+        IDENTITY_CHECK(UserVerificationRequirement.REQUIRED);
+
+        @SuppressWarnings("ImmutableEnumChecker") // It is immutable, and only lacks the annotation.
+        private final UserVerificationRequirement verification;
+
+        Purpose(UserVerificationRequirement verification) {
+            this.verification = verification;
+        }
+    }
 
     private static final String ASKED = "hito.passkey";
     private static final JsonMapper JSON =
@@ -42,8 +58,8 @@ class PasskeyForms {
     }
 
     /** Adds the options for authenticating with a passkey to the page. */
-    ModelAndView withRequestOptions(ModelAndView page, PersonView person, HttpServletRequest request) {
-        return withOptions(page, webAuthnCeremony.requestOptions(person, site(request)), request);
+    ModelAndView withRequestOptions(ModelAndView page, PersonView person, Purpose purpose, HttpServletRequest request) {
+        return withOptions(page, webAuthnCeremony.requestOptions(person, site(request), purpose.verification), request);
     }
 
     /** Registers the passkey. Returns whether the response was valid. */
@@ -59,8 +75,9 @@ class PasskeyForms {
     }
 
     /** Whether the response proves a passkey of that person. */
-    boolean verify(PersonView person, String credential, HttpServletRequest request) {
+    boolean verify(PersonView person, String credential, Purpose purpose, HttpServletRequest request) {
         return pendingOptions(request, PublicKeyCredentialRequestOptions.class)
+                .filter(it -> purpose.verification.equals(it.getUserVerification()))
                 .map(it -> passkeys.verify(
                         person,
                         it,

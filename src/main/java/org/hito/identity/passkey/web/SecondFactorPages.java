@@ -56,7 +56,7 @@ class SecondFactorPages {
         }
         PersonView person = known.get();
         boolean right = passkeys.has(person.id())
-                ? forms.verify(person, credential, request)
+                ? forms.verify(person, credential, PasskeyForms.Purpose.SIGN_IN, request)
                 : sessions.mayCreateSecondFactor(request) && forms.register(person, credential, label, request);
         if (right) {
             sessions.complete(person, request, response);
@@ -73,7 +73,7 @@ class SecondFactorPages {
                 .addObject("to", ReturnPath.checked(to))
                 .addObject("name", person.displayName());
         if (has) {
-            return forms.withRequestOptions(page, person, request);
+            return forms.withRequestOptions(page, person, PasskeyForms.Purpose.SIGN_IN, request);
         }
         return sessions.mayCreateSecondFactor(request) ? forms.withCreationOptions(page, person, request) : page;
     }
