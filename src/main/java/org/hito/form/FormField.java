@@ -89,7 +89,7 @@ public record FormField(
 
     /** Whether the field is hidden, given these answers on its level. */
     public boolean isHiddenBy(ObjectNode answers) {
-        return hide.filter(it -> it.hides(answers)).isPresent();
+        return hide.filter(it -> it.hides(answers, answers.objectNode())).isPresent();
     }
 
     public boolean required() {

@@ -92,6 +92,13 @@ public final class FormSchema {
         return Optional.empty();
     }
 
+    /** A copy of the answers without those of the fields that they hide. */
+    public ObjectNode withoutHidden(ObjectNode answers, ObjectNode initial) {
+        ObjectNode shown = answers.deepCopy();
+        FieldVisibility.dropHidden(fields(), shown, initial);
+        return shown;
+    }
+
     /** Returns a copy with the title, labels, help and texts translated where a translation exists. */
     public FormSchema localised(FormTexts texts) {
         ObjectNode copy = json();

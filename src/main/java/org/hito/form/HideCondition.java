@@ -6,8 +6,10 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
 import org.camunda.feel.api.FeelEngineApi;
 import org.camunda.feel.api.FeelEngineBuilder;
+import org.camunda.feel.syntaxtree.Exp;
 import org.camunda.feel.syntaxtree.FunctionInvocation;
 import org.camunda.feel.syntaxtree.ParsedExpression;
 import org.camunda.feel.syntaxtree.Ref;
@@ -64,6 +66,7 @@ public final class HideCondition {
     private final String text;
     private final ParsedExpression expression;
     private final Set<String> reads;
+    private final boolean namesNull;
     /** Caches the results, because FEEL is slow and rows and requests repeat the same few answers. */
     private final Map<Map<String, @Nullable Object>, Boolean> decided = new ConcurrentHashMap<>();
 
@@ -71,6 +74,7 @@ public final class HideCondition {
         this.text = text;
         this.expression = expression;
         this.reads = Set.copyOf(reads);
+        this.namesNull = namesNull(expression.expression());
     }
 
     /** @throws IllegalArgumentException with the reason, if the text is not a valid condition */
@@ -125,6 +129,12 @@ public final class HideCondition {
         }
     }
 
+    private static boolean namesNull(Object node) {
+        return node instanceof Product part
+                && (part.productPrefix().equals("ConstNull")
+                        || IntStream.range(0, part.productArity()).anyMatch(it -> namesNull(part.productElement(it))));
+    }
+
     /** Returns the keys of the fields on the same level that the condition reads. */
     public Set<String> reads() {
         return reads;
@@ -135,11 +145,16 @@ public final class HideCondition {
         return text;
     }
 
-    /** Returns true only if the expression evaluates to true. A missing answer alone hides nothing. */
-    boolean hides(ObjectNode level) {
+    /**
+     * Decides as form-js does, which shows forms in Camunda Modeler.
+     *
+     * @param empty what form-js has in place of a missing answer, such as an empty text. A condition that names null was written for
+     *     Hito, and gets null
+     */
+    boolean hides(ObjectNode level, ObjectNode empty) {
         Map<String, @Nullable Object> context = new HashMap<>();
         for (String key : reads) {
-            JsonNode value = level.get(key);
+            JsonNode value = level.has(key) || namesNull ? level.get(key) : empty.get(key);
             context.put(key, value == null ? null : FeelValues.of(value));
         }
         Boolean known = decided.get(context);
@@ -154,8 +169,15 @@ public final class HideCondition {
     }
 
     private boolean evaluate(Map<String, @Nullable Object> context) {
-        var result = FEEL.evaluate(expression, context);
-        return result.isSuccess() && Boolean.TRUE.equals(result.result());
+        Exp whole = expression.expression();
+        return namesNull
+                ? Boolean.TRUE.equals(evaluate(whole, context))
+                : new FormJsLogic(it -> evaluate(it, context)).hides(whole, text.substring(1));
+    }
+
+    private @Nullable Object evaluate(Exp part, Map<String, @Nullable Object> context) {
+        var result = FEEL.evaluate(new ParsedExpression(part, text), context);
+        return result.isSuccess() ? result.result() : null;
     }
 
     private static boolean isSmall(@Nullable Object value) {

@@ -12,6 +12,9 @@ final class ValidatedAnswers {
     private final ObjectNode valid = JsonNodeFactory.instance.objectNode();
     private final ObjectNode seen = JsonNodeFactory.instance.objectNode();
 
+    /** What form-js has in the visible fields while they are unanswered, where that is not null. */
+    private final ObjectNode empty = JsonNodeFactory.instance.objectNode();
+
     ObjectNode valid() {
         return valid;
     }
@@ -25,7 +28,16 @@ final class ValidatedAnswers {
         seen.set(field.key(), value);
     }
 
+    /** Must be called for every field that is not inside a hidden group, in order. */
     boolean hide(FormField field) {
-        return field.hide().map(condition -> condition.hides(seen)).orElse(false);
+        boolean hidden = field.hide().map(it -> it.hides(seen, empty)).orElse(false);
+        if (!hidden && field.type().isText()) {
+            empty.put(field.key(), "");
+        } else if (!hidden && (field.type().isMultipleChoice() || field.type() == FieldType.LIST)) {
+            empty.putArray(field.key());
+        } else if (!hidden && field.type() == FieldType.CHECKBOX) {
+            empty.put(field.key(), false);
+        }
+        return hidden;
     }
 }

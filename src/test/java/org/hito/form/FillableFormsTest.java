@@ -91,7 +91,9 @@ class FillableFormsTest {
 
         private void fill(List<FormField> fields, ObjectNode data) {
             for (FormField field : fields) {
-                boolean hidden = field.hide().map(hide -> hide.hides(data)).orElse(false);
+                boolean hidden = field.hide()
+                        .map(hide -> hide.hides(data, data.objectNode()))
+                        .orElse(false);
                 if (!hidden && !field.readonly()) {
                     answer(field, data);
                 }

@@ -39,7 +39,8 @@ class HiddenAnswersTest {
             =not(agreed)                      | {'agreed':false}        | true
             =size > 10                        | {'size':11}             | true
             =size > 10                        | {'size':10}             | false
-            =size > 10                        | {}                      | false
+            =size > 10                        | {}                      | true
+            =not(size > 10)                   | {}                      | false
             =size = null                      | {}                      | true
             =list contains(tags, "X")         | {'tags':['X']}          | true
             =list contains(tags, "X")         | {}                      | false
@@ -50,6 +51,25 @@ class HiddenAnswersTest {
         FormValidationResult outcome = complete(whyHiddenBy(condition), sent);
 
         assertThat(errors(outcome).contains("why required")).isEqualTo(!hides);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+            =t != ""  | {}        | false
+            =t != ""  | {'t':'a'} | true
+            =t = ""   | {}        | true
+            =t = null | {}        | true
+            """)
+    void anEmptyTextIsAnEmptyStringUnlessTheConditionNamesNull(String condition, String sent, boolean hides) {
+        FormSchema schema = form("{'type':'textfield','key':'t','label':'T'},"
+                + "{'type':'textfield','key':'why','label':'W','validate':{'required':true},"
+                + "'conditional':{'hide':'" + condition.replace("\"", "\\'") + "'}}");
+
+        assertThat(errors(complete(schema, sent)).contains("why required")).isEqualTo(!hides);
     }
 
     @Test

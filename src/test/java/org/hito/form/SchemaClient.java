@@ -34,7 +34,8 @@ public final class SchemaClient {
 
     private void fill(List<FormField> fields, ObjectNode initial, ObjectNode data) {
         for (FormField field : fields) {
-            boolean hidden = field.hide().map(it -> it.hides(data)).orElse(false);
+            boolean hidden =
+                    field.hide().map(it -> it.hides(data, data.objectNode())).orElse(false);
             if (!hidden && !field.readonly()) {
                 answer(field, initial, data);
             }

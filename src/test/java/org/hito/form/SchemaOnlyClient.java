@@ -25,7 +25,7 @@ final class SchemaOnlyClient {
         for (JsonNode component : components) {
             JsonNode hide = component.path("conditional").path("hide");
             boolean hidden =
-                    hide.isString() && HideCondition.parse(hide.stringValue()).hides(data);
+                    hide.isString() && HideCondition.parse(hide.stringValue()).hides(data, data.objectNode());
             if (hidden || component.path("readonly").asBoolean(false)) {
                 continue;
             }
