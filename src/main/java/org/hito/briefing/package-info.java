@@ -22,7 +22,8 @@
             "platform",
             "project :: document",
             "project :: register",
-            "results :: reading"
+            "results :: reading",
+            "workflow :: task"
         })
 @ApiTag(ApiSubject.SESSIONS)
 @NullMarked

@@ -101,6 +101,11 @@ public final class FormVersion {
         return Optional.of(merged);
     }
 
+    /** Whether two values differ only in what a trip through the browser changes. */
+    public static boolean isSame(JsonNode first, JsonNode second) {
+        return normalise(first).equals(normalise(second));
+    }
+
     @Override
     public String toString() {
         return "v." + String.join(".", hashes);

@@ -76,7 +76,7 @@ class MailRenderer {
     /** Renders an immediate notification mail. */
     RenderedMail immediate(Addressee reader, Locale language, List<NotificationContent> news) {
         return withLocale(language, () -> {
-            List<Part> parts = news.stream().map(this::part).toList();
+            List<Part> parts = news.stream().map(it -> part(it.to(reader.id()))).toList();
             String subject =
                     parts.size() == 1 ? parts.get(0).title : text("notification.several.subject", parts.size());
             String greeting = text("notification.greeting", reader.displayName());
@@ -87,7 +87,7 @@ class MailRenderer {
     /** Renders the daily mail. */
     RenderedMail daily(Addressee reader, Locale language, List<NotificationContent> news) {
         return withLocale(language, () -> {
-            List<Part> parts = news.stream().map(this::part).toList();
+            List<Part> parts = news.stream().map(it -> part(it.to(reader.id()))).toList();
             String subject = text("notification.daily.subject", parts.size());
             String greeting = text("notification.daily.lead", reader.displayName());
             return render(new Page(subject, greeting, parts, true), language, calendar(reader, news));

@@ -4,6 +4,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.council.body.Bodies;
+import org.hito.council.item.FrozenText;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemTitles;
 import org.hito.council.round.Round;
@@ -67,6 +68,8 @@ class RoundNotificationContent {
                                         .find(initiative)
                                         .map(Initiative::name)
                                         .orElse(null))
+                .with("asked", item.aboutRequest() ? String.join("; ", FrozenText.firstList(item.text())) : null)
+                .withholding("asked", round::documentsHiddenFrom)
                 .with("body", bodies.get(item.body()).nameAt(round.end().at()))
                 .with(
                         "ballot",

@@ -13,7 +13,7 @@ import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
 /**
- * Notifications of to-dos, mentions and team changes. A person who leaves the team before the mail is written does not get
+ * Notifications of to-dos, mentions, team changes and a person's own requests. A person who leaves the team before the mail is written does not get
  * it.
  */
 @Component
@@ -50,7 +50,8 @@ class TeamworkNotification implements NotificationKind {
                         "to", event.recipients().stream().map(UUID::toString).collect(Collectors.joining(",")),
                         "sender", event.sender(),
                         "title", event.title(),
-                        "path", event.path()));
+                        "path", event.path(),
+                        "asked", event.asked()));
     }
 
     @Override
@@ -64,6 +65,11 @@ class TeamworkNotification implements NotificationKind {
                 NotificationContent.of(readers, "notification." + outboxEvent.fact("event"), outboxEvent.fact("path"))
                         .with("sender", outboxEvent.fact("sender"))
                         .with("title", outboxEvent.fact("title"))
+                        .with(
+                                "asked",
+                                Optional.ofNullable(outboxEvent.facts().get("asked"))
+                                        .filter(it -> !it.isEmpty())
+                                        .orElse(null))
                         .with("initiative", initiatives.get(initiative).name()));
     }
 }

@@ -1,7 +1,11 @@
 package org.hito.request;
 
 import java.time.Instant;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.hito.platform.Ids;
 
 /**
  * An unchangeable copy of the form answers of a request (a run of a chamber-defined process), as they were submitted to
@@ -12,8 +16,16 @@ import java.util.UUID;
  */
 record RequestDocument(UUID request, int number, UUID item, String content, Instant at) {
 
+    private static final Pattern PATH = Pattern.compile("/requests/([0-9a-f-]{36})/papers/([0-9]{1,9})");
+
     static String path(UUID request, int number) {
         return "/requests/" + request + "/papers/" + number;
+    }
+
+    /** The request that a document's path belongs to. */
+    static Optional<UUID> requestAt(String path) {
+        Matcher parts = PATH.matcher(path);
+        return parts.matches() ? Ids.find(parts.group(1)) : Optional.empty();
     }
 
     String path() {

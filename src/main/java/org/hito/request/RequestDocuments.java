@@ -3,12 +3,12 @@ package org.hito.request;
 import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
@@ -20,7 +20,6 @@ import org.hito.council.round.FinalDecisions;
 import org.hito.document.DocumentView;
 import org.hito.document.FrozenFileReferences;
 import org.hito.form.FormValue;
-import org.hito.platform.Ids;
 import org.hito.platform.Rows;
 import org.hito.platform.Sha256;
 import org.hito.workflow.task.DoneStep;
@@ -36,7 +35,6 @@ import tools.jackson.databind.json.JsonMapper;
 class RequestDocuments implements FrozenDocuments, FrozenDocumentRenderer, FrozenFileReferences, FinalDecisions {
 
     private static final Rows<RequestDocument> ROW = Rows.of(RequestDocument.class);
-    private static final Pattern PATH = Pattern.compile("/requests/([0-9a-f-]{36})/papers/([0-9]{1,9})");
 
     private final JdbcClient jdbc;
     private final JsonMapper json;
@@ -82,6 +80,30 @@ class RequestDocuments implements FrozenDocuments, FrozenDocumentRenderer, Froze
                 .list();
     }
 
+    /** Those of the requests on which the council has yet to decide. */
+    Set<UUID> awaitingCouncil(Collection<UUID> requests) {
+        return jdbc.sql(
+                        """
+                        SELECT request FROM request_paper p WHERE request = ANY (?)
+                          AND NOT EXISTS (SELECT 1 FROM council_round_view r WHERE r.item = p.item AND r.status IN ('CLOSED', 'WITHDRAWN'))
+                        """)
+                .param(requests.toArray(UUID[]::new))
+                .query(UUID.class)
+                .set();
+    }
+
+    /** The request of each matter that was put to a council, except in these initiatives. */
+    Map<UUID, UUID> requestsByItem(Collection<UUID> except) {
+        Map<UUID, UUID> requests = new HashMap<>();
+        jdbc.sql(
+                        "SELECT p.item, p.request FROM request_paper p JOIN request r ON r.id = p.request WHERE r.initiative <> ALL (?)")
+                .param(except.toArray(UUID[]::new))
+                .query(row -> {
+                    requests.put(row.getObject("item", UUID.class), row.getObject("request", UUID.class));
+                });
+        return requests;
+    }
+
     List<RequestDocument> with(DocumentView file) {
         return jdbc.sql(
                         """
@@ -107,7 +129,7 @@ class RequestDocuments implements FrozenDocuments, FrozenDocumentRenderer, Froze
 
     @Override
     public boolean handles(String path) {
-        return PATH.matcher(path).matches();
+        return RequestDocument.requestAt(path).isPresent();
     }
 
     @Override
@@ -150,15 +172,11 @@ class RequestDocuments implements FrozenDocuments, FrozenDocumentRenderer, Froze
     /** The request has moved on, so a second vote would change nothing. */
     @Override
     public boolean isFinal(Item item) {
-        return item.papers().stream().anyMatch(it -> handles(it.href()));
+        return item.aboutRequest();
     }
 
     private Optional<RequestDocument> find(String path) {
-        Matcher parts = PATH.matcher(path);
-        if (!parts.matches()) {
-            return Optional.empty();
-        }
-        return Ids.find(parts.group(1)).stream()
+        return RequestDocument.requestAt(path).stream()
                 .flatMap(it -> of(it).stream())
                 .filter(it -> it.path().equals(path))
                 .findFirst();

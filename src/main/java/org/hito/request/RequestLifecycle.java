@@ -5,18 +5,18 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import org.hito.initiative.InitiativeClosed;
 import org.hito.initiative.InitiativeHeld;
 import org.hito.initiative.InitiativeResumed;
-import org.hito.initiative.Team;
 import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.engine.Models;
 import org.hito.workflow.engine.Processes;
 import org.hito.workflow.engine.StartableProcess;
 import org.hito.workflow.region.TaskAssignment;
+import org.hito.workflow.task.AnswerHistory;
 import org.hito.workflow.task.FormEntries;
-import org.hito.workflow.task.InAppNotifications;
+import org.hito.workflow.task.FormEntry;
+import org.hito.workflow.task.Reviews;
 import org.hito.workflow.task.TaskRow;
 import org.hito.workflow.task.TaskSubmitted;
 import org.jspecify.annotations.Nullable;
@@ -36,9 +36,9 @@ class RequestLifecycle {
     private final Models models;
     private final FormEntries entries;
     private final DeployedForms forms;
-    private final InAppNotifications inAppNotifications;
     private final Clock clock;
-    private final Team team;
+    private final Reviews reviews;
+    private final RequesterNotifier notifier;
 
     RequestLifecycle(
             RequestTable table,
@@ -47,18 +47,18 @@ class RequestLifecycle {
             Models models,
             FormEntries entries,
             DeployedForms forms,
-            InAppNotifications inAppNotifications,
             Clock clock,
-            Team team) {
+            Reviews reviews,
+            RequesterNotifier notifier) {
         this.table = table;
         this.votes = votes;
         this.processes = processes;
         this.models = models;
         this.entries = entries;
         this.forms = forms;
-        this.inAppNotifications = inAppNotifications;
         this.clock = clock;
-        this.team = team;
+        this.reviews = reviews;
+        this.notifier = notifier;
     }
 
     /** False if it was cancelled already. The row changes first, so that the end of the process is no outcome. */
@@ -76,39 +76,30 @@ class RequestLifecycle {
             if (table.end(request.id(), end, outcome, now())) {
                 // Another branch may have ended the process while the council was still voting.
                 votes.withdraw(request, outcome);
-                inAppNotifications.put(
-                        team.has(request.initiative(), request.requester())
-                                ? List.of(InAppNotifications.key("person", request.requester()))
-                                : List.of(),
-                        "request.ended",
-                        Map.of(
-                                "reference",
-                                request.reference(),
-                                "outcome",
-                                outcome,
-                                "path",
-                                "/requests/" + request.id()),
-                        request.initiative());
+                notifier.ended(request, outcome);
             }
         });
     }
 
-    /** A request that was sent back is named after its corrected start form. */
     @EventListener
     void on(TaskSubmitted event) {
         TaskRow task = event.task();
         if (TaskAssignment.isOwn(task.process())) {
-            table.ofProcess(task.businessKey()).ifPresent(request -> rename(request, task));
+            table.ofProcess(task.businessKey()).ifPresent(this::answered);
         }
     }
 
-    private void rename(Request request, TaskRow task) {
-        if (entries.about(task.businessKey()).get(0).form().equals(task.form())) {
-            entries.ofTask(task.id())
-                    .flatMap(it -> RequestSubject.of(
-                            forms.in(it.deployment(), it.form()).schema(), it.data()))
-                    .ifPresent(it -> table.changeSubject(request.id(), it));
-        }
+    /** A request is named after the current answers to its start form. */
+    private void answered(Request request) {
+        List<FormEntry> all = entries.about(request.id().toString());
+        AnswerHistory history = reviews.history(all);
+        FormEntry start = all.get(0);
+        history.current(start.form())
+                .flatMap(it -> RequestSubject.of(
+                        forms.in(start.deployment(), start.form()).schema(), it))
+                .filter(it -> !it.equals(request.subject()))
+                .ifPresent(it -> table.changeSubject(request.id(), it));
+        notifier.changed(request, history.replacedByNewest());
     }
 
     @EventListener

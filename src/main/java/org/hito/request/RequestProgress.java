@@ -30,7 +30,8 @@ public class RequestProgress {
      * @param holders the names of those who may do it; empty if nobody may
      * @param mine whether the current user may do it
      */
-    public record Waiting(String task, String name, List<String> holders, @Nullable Instant due, boolean mine) {}
+    public record Waiting(
+            String task, String name, List<String> holders, @Nullable Instant due, boolean overdue, boolean mine) {}
 
     /**
      * The process instance, and the flows that it has taken.
@@ -47,6 +48,7 @@ public class RequestProgress {
     private final TaskNames names;
     private final AudienceMembers members;
     private final People people;
+    private final RequestHolders requestHolders;
 
     RequestProgress(
             Processes processes,
@@ -55,7 +57,8 @@ public class RequestProgress {
             MyTasks myTasks,
             TaskNames names,
             AudienceMembers members,
-            People people) {
+            People people,
+            RequestHolders requestHolders) {
         this.processes = processes;
         this.models = models;
         this.taskList = taskList;
@@ -63,6 +66,7 @@ public class RequestProgress {
         this.names = names;
         this.members = members;
         this.people = people;
+        this.requestHolders = requestHolders;
     }
 
     /** For those who {@linkplain Requests#follows follow} the request. */
@@ -84,6 +88,7 @@ public class RequestProgress {
                                 names.of(it),
                                 holders(it, audiences.getOrDefault(it.id(), List.of())),
                                 it.due(),
+                                requestHolders.isOverdue(it),
                                 mine.contains(it.id())))
                         .toList(),
                 models.stepsOf(node.definitionId(), LocaleContextHolder.getLocale()).stream()

@@ -22,14 +22,14 @@ final class RequestSubject {
                         .strip())
                 .filter(it -> !it.isEmpty())
                 .findFirst()
-                .map(RequestSubject::shortened);
+                .map(it -> shortened(it, MAX_LENGTH));
     }
 
-    private static String shortened(String text) {
-        if (text.length() <= MAX_LENGTH) {
+    static String shortened(String text, int longest) {
+        if (text.length() <= longest) {
             return text;
         }
-        int space = text.lastIndexOf(' ', MAX_LENGTH - 1);
-        return text.substring(0, space > 0 ? space : text.offsetByCodePoints(MAX_LENGTH, -1)) + "…";
+        int space = text.lastIndexOf(' ', longest - 1);
+        return text.substring(0, space > 0 ? space : text.offsetByCodePoints(longest, -1)) + "…";
     }
 }

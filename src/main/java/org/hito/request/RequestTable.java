@@ -68,6 +68,19 @@ public class RequestTable {
                 .descending(SortKey.time("started_at"));
     }
 
+    SqlSource<Request> all() {
+        return SqlSource.of(jdbc, "SELECT * FROM request", ROW).descending(SortKey.time("started_at"));
+    }
+
+    /** The requests of these initiatives, and some others. */
+    SqlSource<Request> of(Collection<UUID> initiatives, Collection<UUID> others) {
+        return SqlSource.of(
+                        jdbc, "SELECT * FROM request WHERE initiative = ANY (:initiatives) OR id = ANY (:others)", ROW)
+                .param("initiatives", initiatives.toArray(UUID[]::new))
+                .param("others", others.toArray(UUID[]::new))
+                .descending(SortKey.time("started_at"));
+    }
+
     /** The next number of the year. A lock instead of a sequence, so that a rejected form leaves no gap. */
     String nextReference() {
         jdbc.sql("SELECT pg_advisory_xact_lock(hashtext('request.reference'))")

@@ -14,7 +14,12 @@ import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.platform.NotFound;
 import org.hito.workflow.engine.Models;
+import org.hito.workflow.task.ChangedAnswer;
+import org.hito.workflow.task.ChangedAnswers;
 import org.hito.workflow.task.DoneStep;
+import org.hito.workflow.task.FormEntries;
+import org.hito.workflow.task.FormEntry;
+import org.hito.workflow.task.Reviews;
 import org.hito.workflow.task.StepAnswers;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -34,6 +39,8 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
      * @param name of the process, in the user's language
      * @param outcome the name of the end event that was reached, as the model words it
      * @param outcomeLabel the same in the user's language
+     * @param holders whom an open request waits for: people by name, and the council while it votes
+     * @param overdue whether one of its open steps is past its due date
      */
     public record RequestSummary(
             UUID id,
@@ -48,7 +55,9 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
             RequestStatus status,
             @Nullable String outcome,
             @Nullable String outcomeLabel,
-            @Nullable Instant endedAt) {}
+            @Nullable Instant endedAt,
+            List<String> holders,
+            boolean overdue) {}
 
     /**
      * A vote of the council.
@@ -56,9 +65,16 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
      * @param round null if the user may not open it
      * @param paper the page with the answers as the council received them
      * @param decision null until the council has decided
+     * @param outdated whether the answers in {@code changedSince} have changed since the council received them
      */
     public record RequestVote(
-            int number, @Nullable UUID round, String paper, RoundStatus status, @Nullable Outcome decision) {}
+            int number,
+            @Nullable UUID round,
+            String paper,
+            RoundStatus status,
+            @Nullable Outcome decision,
+            boolean outdated,
+            List<ChangedAnswer> changedSince) {}
 
     /**
      * A request with its steps. The first fields are those of {@link RequestSummary}.
@@ -80,6 +96,8 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
             @Nullable String outcome,
             @Nullable String outcomeLabel,
             @Nullable Instant endedAt,
+            List<String> holders,
+            boolean overdue,
             @Nullable String grounds,
             List<DoneStep> steps,
             List<RequestVote> votes,
@@ -92,6 +110,10 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
     private final Models models;
     private final People people;
     private final Commands commands;
+    private final RequestHolders holders;
+    private final Reviews reviews;
+    private final FormEntries entries;
+    private final ChangedAnswers changedAnswers;
 
     RequestViews(
             Requests requests,
@@ -100,7 +122,11 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
             RequestVotes votes,
             Models models,
             People people,
-            Commands commands) {
+            Commands commands,
+            RequestHolders holders,
+            Reviews reviews,
+            FormEntries entries,
+            ChangedAnswers changedAnswers) {
         this.requests = requests;
         this.answers = answers;
         this.documents = documents;
@@ -108,12 +134,17 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
         this.models = models;
         this.people = people;
         this.commands = commands;
+        this.holders = holders;
+        this.reviews = reviews;
+        this.entries = entries;
+        this.changedAnswers = changedAnswers;
     }
 
     public List<RequestSummary> summaries(List<Request> found) {
         Locale locale = LocaleContextHolder.getLocale();
         Map<UUID, PersonView> requesters =
                 people.all(found.stream().map(Request::requester).toList());
+        Map<UUID, RequestHolders.Holders> waiting = holders.of(found);
         return found.stream()
                 .map(it -> new RequestSummary(
                         it.id(),
@@ -128,7 +159,11 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
                         it.status(),
                         it.outcome(),
                         it.endEvent() == null ? null : models.labelIn(it.definition(), it.endEvent(), locale),
-                        it.endedAt()))
+                        it.endedAt(),
+                        waiting.getOrDefault(it.id(), RequestHolders.Holders.NONE)
+                                .names(),
+                        waiting.getOrDefault(it.id(), RequestHolders.Holders.NONE)
+                                .overdue()))
                 .toList();
     }
 
@@ -151,19 +186,35 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
                 summary.outcome(),
                 summary.outcomeLabel(),
                 summary.endedAt(),
+                summary.holders(),
+                summary.overdue(),
                 request.grounds(),
                 follows
                         ? answers.about(request.id().toString())
                         : documents.steps(shown.get(shown.size() - 1).paper()),
-                shown.stream()
-                        .map(it -> new RequestVote(
-                                it.paper().number(),
-                                votes.isReadable(it) ? it.round().id() : null,
-                                it.paper().path(),
-                                it.round().end().status(),
-                                it.round().end().outcome()))
-                        .toList(),
+                shown.stream().map(it -> vote(request, it, follows)).toList(),
                 commands.may(request));
+    }
+
+    /** The council reads only what was put to it, so it learns which answers have changed but not their new values. */
+    private RequestVote vote(Request request, RequestVotes.Vote vote, boolean follows) {
+        List<FormEntry> all = entries.about(request.id().toString());
+        List<ChangedAnswer> changes =
+                changedAnswers
+                        .of(
+                                request.initiative(),
+                                reviews.changedSince(vote.paper().at(), all, form -> true))
+                        .stream()
+                        .map(it -> follows ? it : it.withoutValues())
+                        .toList();
+        return new RequestVote(
+                vote.paper().number(),
+                votes.isReadable(vote) ? vote.round().id() : null,
+                vote.paper().path(),
+                vote.round().end().status(),
+                vote.round().end().outcome(),
+                !changes.isEmpty(),
+                changes);
     }
 
     /** The answers as the council received them for one vote. */

@@ -1,11 +1,15 @@
 package org.hito.request;
 
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
-import org.hito.council.round.InitiativeRoundUpdater;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundAccess;
 import org.hito.council.round.RoundList;
+import org.hito.council.session.WithdrawUndecidedMatters;
 import org.hito.document.DocumentView;
 import org.hito.initiative.document.ReadGrant;
 import org.springframework.stereotype.Component;
@@ -20,13 +24,14 @@ class RequestVotes implements ReadGrant {
     private final RequestDocuments documents;
     private final RoundList rounds;
     private final RoundAccess access;
-    private final InitiativeRoundUpdater openRounds;
+    private final WithdrawUndecidedMatters withdrawal;
 
-    RequestVotes(RequestDocuments documents, RoundList rounds, RoundAccess access, InitiativeRoundUpdater openRounds) {
+    RequestVotes(
+            RequestDocuments documents, RoundList rounds, RoundAccess access, WithdrawUndecidedMatters withdrawal) {
         this.documents = documents;
         this.rounds = rounds;
         this.access = access;
-        this.openRounds = openRounds;
+        this.withdrawal = withdrawal;
     }
 
     /** Oldest first. Callers check who may read them. */
@@ -37,6 +42,14 @@ class RequestVotes implements ReadGrant {
     /** Those that the current user sees and is not recused from. */
     List<Vote> readable(UUID request) {
         return of(request).stream().filter(this::isReadable).toList();
+    }
+
+    /** The requests of other initiatives than these on which the current user can read a vote. */
+    List<UUID> readableOutside(Collection<UUID> initiatives) {
+        Map<UUID, UUID> requests = documents.requestsByItem(initiatives);
+        Set<UUID> visible = new HashSet<>(rounds.visibleAmong(requests.keySet()));
+        visible.removeAll(access.recusedFrom(visible));
+        return visible.stream().map(requests::get).toList();
     }
 
     boolean isReadable(Vote vote) {
@@ -59,11 +72,9 @@ class RequestVotes implements ReadGrant {
                 .anyMatch(it -> it.held() || (it.open() && it.call().inSession()));
     }
 
-    /** Ends the open votes without a decision. Ballots that were cast stay on record. */
+    /** Ends the undecided votes without a decision. Ballots that were cast stay on record. */
     void withdraw(Request request, String grounds) {
-        of(request.id()).stream()
-                .filter(it -> it.round().open())
-                .forEach(it -> openRounds.takeBack(it.paper().item(), grounds));
+        documents.of(request.id()).forEach(it -> withdrawal.atAnyPoint(it.item(), grounds));
     }
 
     private Vote vote(RequestDocument requestDocument) {

@@ -1,9 +1,14 @@
 package org.hito.request;
 
+import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
+import org.hito.identity.People;
+import org.hito.identity.Role;
 import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.Team;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Ids;
 import org.hito.platform.NotFound;
@@ -27,6 +32,8 @@ public class Requests implements SubjectLoader<Request> {
     private final TeamAccess team;
     private final MyTasks tasks;
     private final AsOfReader asOfReader;
+    private final People people;
+    private final Team teams;
 
     Requests(
             RequestTable table,
@@ -34,13 +41,17 @@ public class Requests implements SubjectLoader<Request> {
             InitiativeAccess access,
             TeamAccess team,
             MyTasks tasks,
-            AsOfReader asOfReader) {
+            AsOfReader asOfReader,
+            People people,
+            Team teams) {
         this.table = table;
         this.votes = votes;
         this.access = access;
         this.team = team;
         this.tasks = tasks;
         this.asOfReader = asOfReader;
+        this.people = people;
+        this.teams = teams;
     }
 
     /** For those who follow the request, and for the council once it has been asked. */
@@ -63,6 +74,19 @@ public class Requests implements SubjectLoader<Request> {
     /** For the team and auditors. */
     public SqlSource<Request> of(UUID initiative) {
         return table.of(access.atWork(initiative).id());
+    }
+
+    /** All that are {@linkplain #visible visible}. */
+    public SqlSource<Request> readable() {
+        if (people.current().has(Role.AUDITOR)) {
+            return table.all();
+        }
+        List<UUID> own = teams.membershipsOf(people.current().id()).stream()
+                .map(Team.Member::initiative)
+                .toList();
+        Stream<UUID> held = tasks.ownProcessKeys().stream().flatMap(it -> Ids.find(it).stream());
+        return table.of(
+                own, Stream.concat(held, votes.readableOutside(own).stream()).toList());
     }
 
     /** Takes no lock. A round must be locked before its request, as it is for the deciding ballot. */

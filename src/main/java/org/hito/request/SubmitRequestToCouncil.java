@@ -2,13 +2,14 @@ package org.hito.request;
 
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.hito.council.body.Bodies;
+import org.hito.council.item.FrozenText;
 import org.hito.council.item.ItemDocument;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.MessageLineTemplates;
@@ -26,15 +27,15 @@ import org.springframework.stereotype.Component;
 
 /**
  * Submits a request (a run of a chamber-defined process) to the council for a vote, with an unchangeable copy of its
- * form answers. The requester and the directors do not vote.
+ * form answers. The directors, and those who started or corrected it, do not vote.
  */
 @Component
 public class SubmitRequestToCouncil implements TitleTemplates {
 
     private static final String PAPER = "requests.item.paper";
     private static final String EFFECT = "requests.item.effect";
-    private static final int MAX_LINES = 10;
-    private static final int MAX_LINE_LENGTH = 400;
+    private static final String CHANGED = "requests.item.changed";
+    private static final String OUTDATED = "requests.item.outdated";
 
     private final StepAnswers answers;
     private final RequestDocuments documents;
@@ -77,7 +78,7 @@ public class SubmitRequestToCouncil implements TitleTemplates {
                 null,
                 number,
                 request.title(),
-                summary(question, steps.get(0)) + "\n" + text(EFFECT),
+                summary(question, answers.currentStart(request.id().toString()), steps),
                 List.of(new ItemDocument(
                         text(PAPER, request.reference()),
                         RequestDocument.path(request.id(), number),
@@ -91,14 +92,14 @@ public class SubmitRequestToCouncil implements TitleTemplates {
         return item;
     }
 
-    /** The question, and the short answers of the start form. Longer ones are in the document. */
-    private static String summary(String question, DoneStep startForm) {
-        // Each stays one line, so that typed text cannot pass for a line that Hito wrote.
-        return Stream.concat(Stream.of(question), startForm.lines().stream())
-                .filter(it -> it.length() <= MAX_LINE_LENGTH)
-                .limit(MAX_LINES)
-                .map(it -> it.replaceAll("\\s+", " "))
-                .collect(Collectors.joining("\n"));
+    /** The question, the current answers to the start form, who changed any of them, and the reviews that are outdated. */
+    private String summary(String question, DoneStep startForm, List<DoneStep> steps) {
+        List<String> lines = new ArrayList<>(List.of(question, startForm.title() + " (" + startForm.author() + ")"));
+        RequestSummaryLines.of(startForm).forEach(it -> lines.add(FrozenText.BULLET + it));
+        startForm.changedSince().forEach(it -> lines.add(text(CHANGED, it.line())));
+        steps.stream().filter(DoneStep::outdated).forEach(it -> lines.add(text(OUTDATED, it.title())));
+        lines.add(text(EFFECT));
+        return lines.stream().map(RequestSummaryLines::oneLine).collect(Collectors.joining("\n"));
     }
 
     @Override
@@ -113,7 +114,7 @@ public class SubmitRequestToCouncil implements TitleTemplates {
 
     @Override
     public List<String> lines(Locale language) {
-        return MessageLineTemplates.of(messages, language, EFFECT);
+        return MessageLineTemplates.of(messages, language, CHANGED, OUTDATED, EFFECT);
     }
 
     private String text(String key, Object... args) {

@@ -8,6 +8,7 @@
             "council :: item",
             "council :: round",
             "council :: rule",
+            "council :: session",
             "document",
             "form",
             "identity",
@@ -17,7 +18,8 @@
             "workflow :: assignment",
             "workflow :: engine",
             "workflow :: region",
-            "workflow :: task"
+            "workflow :: task",
+            "workflow :: teamwork"
         })
 @Tables(owned = {"request", "request_*"})
 @ApiTag(ApiSubject.REQUESTS)

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.hito.council.body.BodyKind;
+import org.hito.council.item.ItemDocument;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.Question;
 import org.hito.council.round.CastBallot;
@@ -100,6 +101,10 @@ public class NotificationScene {
     }
 
     Before call(Council council, String title) {
+        return call(council, title, "Resumen para el consejo", List.of());
+    }
+
+    Before call(Council council, String title, String text, List<ItemDocument> papers) {
         UUID initiative = registered(council);
         initiatives.change(initiative, it -> it.enter(Phase.MOBILISATION));
         UUID item = openItem.execute(new Question(
@@ -109,8 +114,8 @@ public class NotificationScene {
                 Phase.MOBILISATION,
                 1,
                 title,
-                "Resumen para el consejo",
-                List.of(),
+                text,
+                papers,
                 List.of(),
                 council.director));
         processes.start("council-approval", item.toString(), Map.of("initiativeId", initiative.toString()));

@@ -1,5 +1,6 @@
 package org.hito.briefing.brief;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -16,11 +17,13 @@ import org.hito.briefing.brief.SubmissionReader.Previous;
 import org.hito.council.advisory.Consultations;
 import org.hito.council.advisory.Opinion;
 import org.hito.council.advisory.OpinionRequest;
+import org.hito.council.advisory.OutdatedOpinions;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
 import org.hito.council.round.RoundList;
 import org.hito.dashboard.status.Health;
 import org.hito.dashboard.status.InitiativeHealth;
+import org.hito.workflow.task.ChangedAnswer;
 import org.springframework.stereotype.Component;
 import tools.jackson.core.JacksonException;
 
@@ -40,6 +43,7 @@ public class Briefs {
     private final Consultations consultations;
     private final PreviousDecisionSections previousDecisionSections;
     private final BriefTexts texts;
+    private final OutdatedOpinions outdatedOpinions;
 
     Briefs(
             List<SubmissionReader> readers,
@@ -47,13 +51,15 @@ public class Briefs {
             InitiativeHealth health,
             Consultations consultations,
             PreviousDecisionSections previousDecisionSections,
-            BriefTexts texts) {
+            BriefTexts texts,
+            OutdatedOpinions outdatedOpinions) {
         this.readers = readers;
         this.rounds = rounds;
         this.health = health;
         this.consultations = consultations;
         this.previousDecisionSections = previousDecisionSections;
         this.texts = texts;
+        this.outdatedOpinions = outdatedOpinions;
     }
 
     /** The caller has checked that the user sees the item and is not recused from it. */
@@ -73,10 +79,14 @@ public class Briefs {
         List<Section> summary = List.of(
                 section("brief.amounts", amounts),
                 new Section(texts.get("brief.gaps"), facts.map(Facts::gaps).orElse(List.of())),
+                new Section(
+                        texts.get("brief.outdated"),
+                        facts.map(Facts::outdatedReviews).orElse(List.of())),
                 section("brief.risks", facts.map(this::risks).orElse(List.of())),
                 section(
                         "brief.opinion",
-                        facts.map(it -> opinion(initiative, it)).orElse(List.of())),
+                        facts.map(it -> opinion(initiative, it, item.submittedAt()))
+                                .orElse(List.of())),
                 section("brief.status", status.map(this::status).orElse(List.of())));
         Previous previous = facts.map(Facts::previous).orElse(null);
         return new Brief(
@@ -113,16 +123,16 @@ public class Briefs {
         return facts.risks().isEmpty() ? List.of(Line.of(texts.get("brief.risks.none"))) : facts.risks();
     }
 
-    private List<Line> opinion(UUID initiative, Facts facts) {
+    private List<Line> opinion(UUID initiative, Facts facts, Instant submitted) {
         return consultations.in(initiative).stream()
                 .filter(facts.consultation().and(it -> !it.open()))
                 .max(Comparator.comparing(OpinionRequest::askedAt))
-                .map(this::opinion)
+                .map(it -> opinion(it, outdatedOpinions.changedUntil(it, submitted)))
                 .orElseGet(() -> List.of(Line.of(texts.get("brief.opinion.none"))));
     }
 
-    /** The count, then the objections, then the remarks. */
-    private List<Line> opinion(OpinionRequest request) {
+    /** What has changed since, then the count, then the objections, then the remarks. */
+    private List<Line> opinion(OpinionRequest request, List<ChangedAnswer> changes) {
         List<String> counts = new ArrayList<>();
         List<Line> lines = new ArrayList<>();
         for (Opinion opinion : Opinion.values()) {
@@ -145,6 +155,9 @@ public class Briefs {
                         request.given(),
                         request.advisers().size(),
                         String.join(" ", counts))));
+        if (!changes.isEmpty()) {
+            lines.add(0, Line.of(texts.get("brief.opinion.outdated"), SubmissionReader.questions(changes)));
+        }
         return lines;
     }
 

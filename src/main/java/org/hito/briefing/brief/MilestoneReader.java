@@ -22,6 +22,8 @@ import org.hito.form.FormDocument;
 import org.hito.form.FormDocuments;
 import org.hito.form.FormSchema;
 import org.hito.form.FormValues;
+import org.hito.workflow.task.ChangedAnswers;
+import org.hito.workflow.task.ReplacedAnswer;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
@@ -50,6 +52,7 @@ class MilestoneReader implements SubmissionReader {
     private final MessageSource messages;
     private final BriefTexts texts;
     private final FrozenDossiers frozen;
+    private final ChangedAnswers changedAnswers;
 
     MilestoneReader(
             VisibleDossiers dossiers,
@@ -59,7 +62,8 @@ class MilestoneReader implements SubmissionReader {
             JsonMapper json,
             MessageSource messages,
             BriefTexts texts,
-            FrozenDossiers frozen) {
+            FrozenDossiers frozen,
+            ChangedAnswers changedAnswers) {
         this.dossiers = dossiers;
         this.rounds = rounds;
         this.forms = forms;
@@ -68,6 +72,7 @@ class MilestoneReader implements SubmissionReader {
         this.messages = messages;
         this.texts = texts;
         this.frozen = frozen;
+        this.changedAnswers = changedAnswers;
     }
 
     @Override
@@ -93,6 +98,7 @@ class MilestoneReader implements SubmissionReader {
         return Optional.of(new Facts(
                 List.of(),
                 gaps(content),
+                outdatedReviews(initiative, content),
                 risks(content),
                 it -> it.phase() == item.phase(),
                 earlier != null && rounds.mayReadDocuments(earlier.item()) ? compare(earlier, content) : null));
@@ -117,6 +123,21 @@ class MilestoneReader implements SubmissionReader {
                 .map(it -> it.asString(""))
                 .map(key -> Line.of(
                         Objects.requireNonNull(messages.getMessage(key, null, key, LocaleContextHolder.getLocale()))))
+                .toList();
+    }
+
+    private List<Line> outdatedReviews(UUID initiative, JsonNode dossier) {
+        return dossier.path("entries")
+                .valueStream()
+                .filter(it -> it.has("changedSince"))
+                .map(it -> Line.of(
+                        forms.schema(
+                                        it.path("deployment").asString(""),
+                                        it.path("form").asString(""))
+                                .title(),
+                        SubmissionReader.questions(changedAnswers.of(
+                                initiative,
+                                List.of(json.treeToValue(it.path("changedSince"), ReplacedAnswer[].class))))))
                 .toList();
     }
 

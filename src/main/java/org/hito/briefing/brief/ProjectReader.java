@@ -58,7 +58,12 @@ class ProjectReader implements SubmissionReader {
                 .map(sheet -> {
                     ProjectView view = view(sheet);
                     return new Facts(
-                            amounts(view), risks(view), it -> project.equals(it.project()), previous(sheet, all));
+                            amounts(view),
+                            List.of(),
+                            SubmissionReader.outdated(view.steps()),
+                            risks(view),
+                            it -> project.equals(it.project()),
+                            previous(sheet, all));
                 });
     }
 

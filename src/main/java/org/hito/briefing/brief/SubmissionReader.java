@@ -4,11 +4,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hito.briefing.brief.Brief.Change;
 import org.hito.briefing.brief.Brief.Line;
 import org.hito.council.advisory.OpinionRequest;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
+import org.hito.workflow.task.ChangedAnswer;
+import org.hito.workflow.task.DoneStep;
 import org.jspecify.annotations.Nullable;
 
 /** Extracts the facts for a council member's voting brief from the submitted document of one kind of matter. */
@@ -16,6 +20,7 @@ interface SubmissionReader {
 
     /**
      * @param gaps what the method checks found missing
+     * @param outdatedReviews the reviews that no longer cover the submitted answers, each with what has changed
      * @param risks the most serious first
      * @param consultation selects the consultations of the advisers that concern this submission
      * @param previous null for a first submission, and if the reader is recused from the previous one
@@ -23,18 +28,22 @@ interface SubmissionReader {
     record Facts(
             List<Line> amounts,
             List<Line> gaps,
+            List<Line> outdatedReviews,
             List<Line> risks,
             Predicate<OpinionRequest> consultation,
-            @Nullable Previous previous) {
+            @Nullable Previous previous) {}
 
-        /** For a matter without method checks. */
-        Facts(
-                List<Line> amounts,
-                List<Line> risks,
-                Predicate<OpinionRequest> consultation,
-                @Nullable Previous previous) {
-            this(amounts, List.of(), risks, consultation, previous);
-        }
+    /** Documents that earlier releases froze may lack the steps. */
+    static List<Line> outdated(@Nullable List<DoneStep> steps) {
+        return Stream.ofNullable(steps)
+                .flatMap(List::stream)
+                .filter(DoneStep::outdated)
+                .map(it -> Line.of(it.title(), questions(it.changedSince())))
+                .toList();
+    }
+
+    static String questions(List<ChangedAnswer> changes) {
+        return changes.stream().map(ChangedAnswer::question).distinct().collect(Collectors.joining(", "));
     }
 
     /** @param answers the council's remarks with the team's answers; empty if the process collects no answers */

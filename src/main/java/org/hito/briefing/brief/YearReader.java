@@ -78,6 +78,8 @@ class YearReader implements SubmissionReader {
                 .orElse(List.of());
         return new Facts(
                 cost,
+                List.of(),
+                SubmissionReader.outdated(year.steps()),
                 risks(year, document.kind()),
                 request -> sameKind.stream().anyMatch(it -> request.id().equals(it.request())),
                 previous);

@@ -1,7 +1,6 @@
 package org.hito.council.advisory;
 
 import java.time.Clock;
-import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.command.CommandRoute;
@@ -10,12 +9,9 @@ import org.hito.command.InputCommand;
 import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.command.ReasonRequest;
-import org.hito.command.SubjectLoader;
-import org.hito.command.Target;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.Ids;
 import org.hito.platform.Permission;
 import org.hito.workflow.engine.Processes;
 import org.jspecify.annotations.Nullable;
@@ -35,14 +31,12 @@ import org.springframework.transaction.annotation.Transactional;
         may = "close",
         notice = "council.opinion.close.done")
 @Irreversible("confirm.close-consultation")
-public class CloseConsultation
-        implements InputCommand<OpinionContext, ReasonRequest, None>, SubjectLoader<OpinionContext> {
+public class CloseConsultation implements InputCommand<OpinionContext, ReasonRequest, None> {
 
-    static final String PROCESS = "advisory-opinion";
+    public static final String PROCESS = "advisory-opinion";
 
     private final OpinionTable table;
     private final OpinionAuditWriter auditLog;
-    private final Consultations consultations;
     private final InitiativeAccess access;
     private final Processes processes;
     private final CurrentUser currentUser;
@@ -51,41 +45,16 @@ public class CloseConsultation
     CloseConsultation(
             OpinionTable table,
             OpinionAuditWriter auditLog,
-            Consultations consultations,
             InitiativeAccess access,
             Processes processes,
             CurrentUser currentUser,
             Clock clock) {
         this.table = table;
         this.auditLog = auditLog;
-        this.consultations = consultations;
         this.access = access;
         this.processes = processes;
         this.currentUser = currentUser;
         this.clock = clock;
-    }
-
-    @Override
-    public OpinionContext find(Target target) {
-        return context(visible(target));
-    }
-
-    @Override
-    public OpinionContext lock(Target target) {
-        return context(table.lock(visible(target).id()));
-    }
-
-    private OpinionRequest visible(Target target) {
-        return consultations.visible(Ids.of(target.text("id")));
-    }
-
-    private OpinionContext context(OpinionRequest request) {
-        return new OpinionContext(request, consultations.viewer(List.of(request)));
-    }
-
-    @Override
-    public String page(OpinionContext context) {
-        return "/opinions/" + context.request().id();
     }
 
     @Override

@@ -3,6 +3,8 @@ package org.hito.council.advisory;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
+import org.hito.initiative.InitiativeClosed;
+import org.hito.initiative.InitiativeHeld;
 import org.hito.initiative.InitiativeResumed;
 import org.hito.initiative.InitiativeWithdrawn;
 import org.hito.platform.WorkingDays;
@@ -47,13 +49,40 @@ class ConsultationInitiativeListener {
     @EventListener
     @Transactional(propagation = Propagation.MANDATORY)
     public void on(InitiativeWithdrawn event) {
-        open(event.initiative()).forEach(it -> close.end(it, ConsultationEnd.WITHDRAWN, null, null));
+        withdraw(event.initiative());
+    }
+
+    /** A consultation that the team has asked for again may still be open when the council rejects the milestone. */
+    @EventListener
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void on(InitiativeClosed event) {
+        withdraw(event.initiative());
+    }
+
+    private void withdraw(UUID initiative) {
+        for (OpinionRequest request : open(initiative)) {
+            close.end(request, ConsultationEnd.WITHDRAWN, null, null);
+            processes.end(CloseConsultation.PROCESS, List.of(request.id().toString()));
+        }
+    }
+
+    /** A consultation that the team has asked for again has no caller that would suspend it. */
+    @EventListener
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void on(InitiativeHeld event) {
+        open(event.initiative()).stream()
+                .filter(it -> it.phase() != null)
+                .forEach(it ->
+                        processes.suspendAll(CloseConsultation.PROCESS, it.id().toString()));
     }
 
     @EventListener
     @Transactional(propagation = Propagation.MANDATORY)
     public void on(InitiativeResumed event) {
         for (OpinionRequest request : open(event.initiative())) {
+            if (request.phase() != null) {
+                processes.activateAll(CloseConsultation.PROCESS, request.id().toString());
+            }
             Instant deadline = days.endOfDayFrom(request.deadline().plus(event.heldFor()));
             table.moveDeadline(request.id(), deadline);
             auditLog.deadlineMoved(request, deadline);

@@ -16,6 +16,15 @@ public final class FrozenText {
 
     private FrozenText() {}
 
+    /** The list entries that come first in a text, without their bullets. */
+    public static List<String> firstList(@Nullable String text) {
+        return lines(text).stream()
+                .dropWhile(it -> !it.startsWith(BULLET))
+                .takeWhile(it -> it.startsWith(BULLET))
+                .map(it -> it.substring(BULLET.length()))
+                .toList();
+    }
+
     public static List<String> lines(@Nullable String text) {
         List<String> lines = new ArrayList<>();
         Set<String> named = new HashSet<>();

@@ -50,4 +50,9 @@ public record Item(
                 ? List.of()
                 : choice.options().stream().map(Choice.Option::name).toList();
     }
+
+    /** Whether it is a request of the chamber's own. Its text then lists what is asked for, such as the amount. */
+    public boolean aboutRequest() {
+        return papers.stream().anyMatch(it -> it.href().startsWith("/requests/"));
+    }
 }

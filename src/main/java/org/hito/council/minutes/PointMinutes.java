@@ -104,6 +104,12 @@ final class PointMinutes {
         if (point.heard() || lines.isEmpty()) {
             return lines;
         }
+        if (item.aboutRequest()) {
+            String asked = Stream.concat(Stream.of(lines.get(0)), FrozenText.firstList(item.text()).stream())
+                    .map(MinutesFormatter::sentence)
+                    .collect(Collectors.joining(" "));
+            return List.of(formatter.message("summary.request", formatter.quote(asked)));
+        }
         boolean whole = lines.size() <= SUMMARY_LINES || point.round() == null;
         // A shortened text stops before a list, so that none is cut short.
         String quoted = (whole

@@ -10,17 +10,22 @@ import org.springframework.stereotype.Component;
 
 /**
  * Finds the people who may not vote on a matter before a council because it is their own: its submitter, the directors
- * of its initiative and the authors of its project.
+ * of its initiative and the authors of its project or request.
  */
 @Component
 class ItemAuthors {
 
     private final Initiatives initiatives;
     private final ObjectProvider<AuthorsOfProject> projects;
+    private final ObjectProvider<AuthorsOfRequest> requests;
 
-    ItemAuthors(Initiatives initiatives, ObjectProvider<AuthorsOfProject> projects) {
+    ItemAuthors(
+            Initiatives initiatives,
+            ObjectProvider<AuthorsOfProject> projects,
+            ObjectProvider<AuthorsOfRequest> requests) {
         this.initiatives = initiatives;
         this.projects = projects;
+        this.requests = requests;
     }
 
     Set<UUID> of(Item item) {
@@ -32,6 +37,9 @@ class ItemAuthors {
         UUID project = item.project();
         if (project != null) {
             projects.forEach(it -> authors.addAll(it.authorsOf(project)));
+        }
+        if (item.aboutRequest()) {
+            requests.forEach(it -> authors.addAll(it.authorsOf(item)));
         }
         return authors;
     }

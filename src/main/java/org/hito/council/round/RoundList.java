@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemSearchPrefilter;
@@ -87,6 +88,14 @@ public class RoundList {
                 .param("initiatives", initiatives.toArray(UUID[]::new))
                 .query(Rows.of(Open.class))
                 .list();
+    }
+
+    /** Those of the matters that the current user sees. */
+    public Set<UUID> visibleAmong(Collection<UUID> items) {
+        return scope.bind(jdbc.sql("SELECT i.id" + SEEN + " AND i.id = ANY (:items)"))
+                .param("items", items.toArray(UUID[]::new))
+                .query(UUID.class)
+                .set();
     }
 
     /** Returns the latest rounds closed since this time, in the initiatives on whose teams the current user is. */

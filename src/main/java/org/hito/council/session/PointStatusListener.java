@@ -79,6 +79,10 @@ class PointStatusListener {
                 .forEach(item -> ended(item, AgendaStatus.LEFT_OUT));
     }
 
+    void withdrawn(UUID item) {
+        ended(item, AgendaStatus.LEFT_OUT);
+    }
+
     private void ended(UUID item, AgendaStatus status) {
         Optional<Session> session = jdbc.sql(
                         "SELECT session FROM council_session_point WHERE item = ? AND status = 'OPEN'")

@@ -20,16 +20,19 @@ public class WithdrawUndecidedMatters {
     private final RecalledRounds recalled;
     private final ObsoleteAgendaItemRemover agendas;
     private final InitiativeRoundUpdater updater;
+    private final PointStatusListener points;
 
     WithdrawUndecidedMatters(
             RoundList rounds,
             RecalledRounds recalled,
             ObsoleteAgendaItemRemover agendas,
-            InitiativeRoundUpdater updater) {
+            InitiativeRoundUpdater updater,
+            PointStatusListener points) {
         this.rounds = rounds;
         this.recalled = recalled;
         this.agendas = agendas;
         this.updater = updater;
+        this.points = points;
     }
 
     public boolean isVoteOpen(Collection<UUID> items) {
@@ -63,5 +66,21 @@ public class WithdrawUndecidedMatters {
             updater.endProcess(item);
         }
         return waits;
+    }
+
+    /** Withdraws a matter even while a session is voting on it, unless it is decided. The caller ends the process that waits for it. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void atAnyPoint(UUID item, String grounds) {
+        if (rounds.last(item).map(it -> it.end().status()).orElseThrow() == RoundStatus.CLOSED) {
+            return;
+        }
+        agendas.lock(item);
+        if (isVoteOpen(List.of(item))) {
+            updater.takeBack(item, grounds);
+            points.withdrawn(item);
+        } else {
+            recalled.withdrawIfAdjourned(item);
+        }
+        agendas.removeWithdrawn(item);
     }
 }

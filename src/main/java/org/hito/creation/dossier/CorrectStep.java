@@ -36,7 +36,7 @@ import tools.jackson.databind.node.ObjectNode;
 class CorrectStep {
 
     /** The step whose answers are put before the advisory council. */
-    private static final String ADVISED = "plan-actions";
+    static final String ADVISED = "plan-actions";
 
     private final Dossiers dossiers;
     private final CorrectForm forms;

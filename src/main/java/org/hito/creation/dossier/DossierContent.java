@@ -13,6 +13,8 @@ import org.hito.initiative.DirectorChanges;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Phase;
 import org.hito.workflow.task.FormEntry;
+import org.hito.workflow.task.ReplacedAnswer;
+import org.hito.workflow.task.Reviews;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
@@ -35,6 +37,7 @@ public class DossierContent {
     private final JsonMapper json;
     private final DossierWaivers waivers;
     private final FrozenDossiers frozen;
+    private final Reviews reviews;
 
     DossierContent(
             Dossiers dossiers,
@@ -46,7 +49,8 @@ public class DossierContent {
             DirectorChanges directorChanges,
             JsonMapper json,
             DossierWaivers waivers,
-            FrozenDossiers frozen) {
+            FrozenDossiers frozen,
+            Reviews reviews) {
         this.dossiers = dossiers;
         this.registrations = registrations;
         this.checks = checks;
@@ -57,6 +61,7 @@ public class DossierContent {
         this.json = json;
         this.waivers = waivers;
         this.frozen = frozen;
+        this.reviews = reviews;
     }
 
     /** @param round number of the submission that it is for */
@@ -87,14 +92,15 @@ public class DossierContent {
                     .set("data", storedRegistration.data()));
         }
         ArrayNode entries = content.putArray("entries");
-        dossiers.of(initiative.id(), phase).forEach(step -> entries.add(entry(initiative.id(), step)));
+        List<FormEntry> all = dossiers.entries(initiative.id(), phase);
+        Dossiers.steps(all).forEach(step -> entries.add(entry(initiative.id(), step, all)));
         content.set("checks", json.valueToTree(checks(initiative.id(), phase, round)));
         content.set(
                 "remarks",
                 json.valueToTree(frozen.lastDecided(initiative.id(), phase, round)
                         .map(it -> remarks.on(initiative.id(), phase, it.round()))
                         .orElse(List.of())));
-        ArrayNode heard = opinions.of(initiative.id(), phase);
+        ArrayNode heard = opinions.of(initiative.id(), phase, all);
         if (!heard.isEmpty()) {
             content.set("opinions", heard);
         }
@@ -119,7 +125,7 @@ public class DossierContent {
                 .toList();
     }
 
-    private ObjectNode entry(UUID initiative, Dossiers.Step step) {
+    private ObjectNode entry(UUID initiative, Dossiers.Step step, List<FormEntry> all) {
         FormEntry entry = step.entry();
         ObjectNode node = json.createObjectNode()
                 .put("form", entry.form())
@@ -130,6 +136,10 @@ public class DossierContent {
                 .put("at", entry.at().toString())
                 .put("earlierVersions", step.earlier().size());
         node.set("data", entry.data());
+        List<ReplacedAnswer> changes = reviews.changedSince(entry, all);
+        if (!changes.isEmpty()) {
+            node.put("task", entry.task()).set("changedSince", json.valueToTree(changes));
+        }
         ObjectNode evidence = node.putObject("evidence");
         new TreeMap<>(documents.hashes(initiative, entry.strings())).forEach(evidence::put);
         return node;

@@ -4,12 +4,17 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Function;
 import org.hito.council.advisory.Adviser;
 import org.hito.council.advisory.Consultations;
 import org.hito.council.advisory.OpinionRequest;
+import org.hito.council.advisory.OutdatedOpinions;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.initiative.Phase;
+import org.hito.workflow.task.ChangedAnswer;
+import org.hito.workflow.task.FormEntry;
+import org.hito.workflow.task.ReplacedAnswer;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -26,21 +31,23 @@ class DossierOpinions {
     private final Consultations consultations;
     private final People people;
     private final JsonMapper json;
+    private final OutdatedOpinions outdated;
 
-    DossierOpinions(Consultations consultations, People people, JsonMapper json) {
+    DossierOpinions(Consultations consultations, People people, JsonMapper json, OutdatedOpinions outdated) {
         this.consultations = consultations;
         this.people = people;
         this.json = json;
+        this.outdated = outdated;
     }
 
     /** Closed consultations of a phase, oldest first. */
-    ArrayNode of(UUID initiative, Phase phase) {
+    ArrayNode of(UUID initiative, Phase phase, List<FormEntry> entries) {
         ArrayNode all = json.createArrayNode();
-        consultations.of(initiative, phase).forEach(it -> add(all, it));
+        consultations.of(initiative, phase).forEach(it -> add(all, it, outdated.changedSince(it, entries)));
         return all;
     }
 
-    private static void add(ArrayNode all, OpinionRequest request) {
+    private void add(ArrayNode all, OpinionRequest request, List<ReplacedAnswer> changes) {
         OpinionRequest.End end = request.end();
         if (end == null) {
             return;
@@ -51,6 +58,9 @@ class DossierOpinions {
                 .put("closedAt", end.at().toString())
                 .put("endedBy", end.how().name())
                 .put("grounds", end.grounds());
+        if (!changes.isEmpty()) {
+            node.set("changedSince", json.valueToTree(changes));
+        }
         ArrayNode advisers = node.putArray("advisers");
         for (Adviser adviser : request.advisers()) {
             ObjectNode one = advisers.addObject()
@@ -65,7 +75,7 @@ class DossierOpinions {
         }
     }
 
-    List<DossierView.Consultation> read(JsonNode dossier) {
+    List<DossierView.Consultation> read(JsonNode dossier, Function<JsonNode, List<ChangedAnswer>> changedSince) {
         List<DossierView.Consultation> read = new ArrayList<>();
         for (JsonNode one : dossier.path("opinions")) {
             List<DossierView.Voice> given = new ArrayList<>();
@@ -86,7 +96,9 @@ class DossierOpinions {
                     Instant.parse(text(one, "closedAt")),
                     text(one, "endedBy"),
                     given,
-                    missing));
+                    missing,
+                    one.has("changedSince"),
+                    changedSince.apply(one)));
         }
         return read;
     }

@@ -11,6 +11,7 @@ import org.hito.initiative.Initiative;
 import org.hito.platform.PdfPrinter;
 import org.hito.platform.PdfSheet;
 import org.hito.platform.web.DateFormatter;
+import org.hito.workflow.task.ChangedAnswer;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
@@ -22,7 +23,7 @@ public class DossierPdf {
     private static final int WIDEST = 5;
 
     /** A step with the line below its title, and its answers. */
-    public record Chapter(String title, String by, List<FormValue> values) {}
+    public record Chapter(String title, String by, List<FormValue> values, List<ChangedAnswer> changedSince) {}
 
     /** A consultation of the advisory council, with its closing date. */
     public record PrintedConsultation(DossierView.Consultation said, String day) {}
@@ -49,6 +50,7 @@ public class DossierPdf {
         values.put("frozen", frozen);
         values.put("at", dateFormatter.moment(frozen.at()));
         values.put("widest", WIDEST);
+        values.put("dates", dateFormatter);
         values.put(
                 "heard",
                 dossier.opinions().stream()
@@ -61,6 +63,9 @@ public class DossierPdf {
 
     private Chapter chapter(DossierView.Section section) {
         return new Chapter(
-                section.title(), section.author() + ", " + dateFormatter.day(section.at()), section.values());
+                section.title(),
+                section.author() + ", " + dateFormatter.day(section.at()),
+                section.values(),
+                section.changedSince());
     }
 }

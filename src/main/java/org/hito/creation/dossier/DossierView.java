@@ -6,6 +6,7 @@ import java.util.UUID;
 import org.hito.creation.check.PhaseCheck;
 import org.hito.form.FormValue;
 import org.hito.initiative.Phase;
+import org.hito.workflow.task.ChangedAnswer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -53,6 +54,8 @@ public record DossierView(
      * @param earlier how many versions came before
      * @param may the actions that the user may take: {@code correct}
      * @param fixed why it cannot be corrected although other steps can, or null
+     * @param outdated whether it is a review, and the answers in {@code changedSince} have changed since
+     * @param task the id of an outdated review's task; otherwise null
      */
     public record Section(
             String form,
@@ -65,14 +68,45 @@ public record DossierView(
             JsonNode data,
             @Nullable Picture picture,
             List<String> may,
-            @Nullable String fixed) {
+            @Nullable String fixed,
+            boolean outdated,
+            List<ChangedAnswer> changedSince,
+            @Nullable String task) {
 
         Section correctable() {
-            return new Section(form, step, title, at, author, earlier, values, data, picture, List.of("correct"), null);
+            return new Section(
+                    form,
+                    step,
+                    title,
+                    at,
+                    author,
+                    earlier,
+                    values,
+                    data,
+                    picture,
+                    List.of("correct"),
+                    null,
+                    outdated,
+                    changedSince,
+                    task);
         }
 
         Section fixed(String why) {
-            return new Section(form, step, title, at, author, earlier, values, data, picture, List.of(), why);
+            return new Section(
+                    form,
+                    step,
+                    title,
+                    at,
+                    author,
+                    earlier,
+                    values,
+                    data,
+                    picture,
+                    List.of(),
+                    why,
+                    outdated,
+                    changedSince,
+                    task);
         }
     }
 
@@ -83,9 +117,17 @@ public record DossierView(
      * A consultation of the advisory council.
      *
      * @param missing names of those who gave no opinion
+     * @param outdated whether the answers in {@code changedSince} have changed since the advisers were asked
      */
     public record Consultation(
-            String request, String title, Instant closedAt, String endedBy, List<Voice> given, List<String> missing) {}
+            String request,
+            String title,
+            Instant closedAt,
+            String endedBy,
+            List<Voice> given,
+            List<String> missing,
+            boolean outdated,
+            List<ChangedAnswer> changedSince) {}
 
     /** One adviser's opinion with its reasons. */
     public record Voice(String name, String institution, String opinion, String grounds) {}

@@ -34,9 +34,19 @@ public class Dossiers {
 
     /** The steps of a phase in the order in which they were first done. */
     public List<Step> of(UUID initiative, Phase phase) {
-        List<FormEntry> inPhase = entries.of(initiative).stream()
-                .filter(it -> phaseOf(it).filter(phase::equals).isPresent())
-                .toList();
+        return steps(entries(initiative, phase));
+    }
+
+    /** Every version of every step of a phase, oldest first. */
+    public List<FormEntry> entries(UUID initiative, Phase phase) {
+        return entries.of(initiative).stream().filter(it -> isIn(phase, it)).toList();
+    }
+
+    static boolean isIn(Phase phase, FormEntry entry) {
+        return phaseOf(entry).filter(phase::equals).isPresent();
+    }
+
+    static List<Step> steps(List<FormEntry> inPhase) {
         return FormEntry.versions(inPhase).stream()
                 .map(all -> new Step(all.get(all.size() - 1), List.copyOf(all.subList(0, all.size() - 1))))
                 .toList();

@@ -25,6 +25,9 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.Phase;
 import org.hito.organisation.register.FormerNames;
 import org.hito.platform.NameNormaliser;
+import org.hito.workflow.task.ChangedAnswer;
+import org.hito.workflow.task.ChangedAnswers;
+import org.hito.workflow.task.ReplacedAnswer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -48,6 +51,7 @@ public class ReadDossier {
     private final FormerNames formerNames;
     private final MessageSource messages;
     private final JsonMapper json;
+    private final ChangedAnswers changedAnswers;
 
     ReadDossier(
             DossierContent content,
@@ -60,7 +64,8 @@ public class ReadDossier {
             TeamOptions options,
             FormerNames formerNames,
             MessageSource messages,
-            JsonMapper json) {
+            JsonMapper json,
+            ChangedAnswers changedAnswers) {
         this.content = content;
         this.seal = seal;
         this.forms = forms;
@@ -72,6 +77,7 @@ public class ReadDossier {
         this.formerNames = formerNames;
         this.messages = messages;
         this.json = json;
+        this.changedAnswers = changedAnswers;
     }
 
     /** Returns the work done so far for the next submission, or the content of the last submission. */
@@ -129,7 +135,7 @@ public class ReadDossier {
                 sections,
                 checks(dossier),
                 remarks(dossier),
-                opinions.read(dossier),
+                opinions.read(dossier, it -> changedSince(initiative, it)),
                 waivers(dossier));
     }
 
@@ -160,7 +166,19 @@ public class ReadDossier {
                 data,
                 pictures.of(schema, data),
                 List.of(),
-                null);
+                null,
+                entry.has("changedSince"),
+                changedSince(initiative, entry),
+                entry.path("task").asString(null));
+    }
+
+    private List<ChangedAnswer> changedSince(UUID initiative, JsonNode review) {
+        return changedAnswers.of(
+                initiative,
+                review.path("changedSince")
+                        .valueStream()
+                        .map(it -> json.treeToValue(it, ReplacedAnswer.class))
+                        .toList());
     }
 
     /** Shows each renamed organisation with its current name and the name that was typed. */

@@ -107,12 +107,10 @@ public class RequestOpinions {
                                     word(it, "deliverable"),
                                     word(it, "owner"))));
         });
-        List<DoneStep> own = answers.own(dossiers.of(initiative, phase).stream()
-                .map(Dossiers.Step::entry)
-                .toList());
+        List<DoneStep> own = answers.own(dossiers.entries(initiative, phase));
         if (!own.isEmpty()) {
             lines.add(text("creation.advice.steps"));
-            own.forEach(it -> lines.addAll(it.lines()));
+            own.forEach(it -> lines.addAll(it.lines(text("reviews.outdated"))));
         }
         return String.join("\n", lines);
     }

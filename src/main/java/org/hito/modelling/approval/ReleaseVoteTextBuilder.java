@@ -10,6 +10,7 @@ import org.hito.council.item.Question;
 import org.hito.council.item.TitleTemplates;
 import org.hito.modelling.comparison.FileChanges;
 import org.hito.modelling.comparison.ReleaseComparison;
+import org.hito.modelling.release.Bypasses;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.platform.CurrentUser;
 import org.jspecify.annotations.Nullable;
@@ -30,16 +31,20 @@ class ReleaseVoteTextBuilder implements TitleTemplates {
     private static final String PURPOSE = "model-vote.item.purpose";
     private static final String REASONS = "model-vote.item.reasons";
     private static final String SCOPE = "model-vote.item.scope";
+    private static final String BYPASSES = "model-vote.item.bypasses";
     private static final String EFFECT = "model-vote.item.effect";
 
     private final ReleaseComparison comparison;
     private final CurrentUser currentUser;
     private final MessageSource messages;
+    private final Bypasses bypasses;
 
-    ReleaseVoteTextBuilder(ReleaseComparison comparison, CurrentUser currentUser, MessageSource messages) {
+    ReleaseVoteTextBuilder(
+            ReleaseComparison comparison, CurrentUser currentUser, MessageSource messages, Bypasses bypasses) {
         this.comparison = comparison;
         this.currentUser = currentUser;
         this.messages = messages;
+        this.bypasses = bypasses;
     }
 
     Question about(ModelRelease release, UUID council, @Nullable String reasons) {
@@ -58,6 +63,10 @@ class ReleaseVoteTextBuilder implements TitleTemplates {
                 count(changes, ".form"),
                 count(changes, ".dmn"),
                 count(changes, ".properties")));
+        int paths = bypasses.of(release).size();
+        if (paths > 0) {
+            lines.add(text(BYPASSES, paths));
+        }
         lines.add(text(EFFECT));
         return new Question(
                 council,
@@ -84,7 +93,7 @@ class ReleaseVoteTextBuilder implements TitleTemplates {
 
     @Override
     public List<String> lines(Locale language) {
-        return MessageLineTemplates.of(messages, language, REQUEST, PURPOSE, REASONS, SCOPE, EFFECT);
+        return MessageLineTemplates.of(messages, language, REQUEST, PURPOSE, REASONS, SCOPE, BYPASSES, EFFECT);
     }
 
     private static int count(List<FileChanges> changes, String extension) {

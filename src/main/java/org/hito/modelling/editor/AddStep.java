@@ -10,6 +10,7 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 import org.w3c.dom.Element;
+import tools.jackson.databind.node.BooleanNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -75,7 +76,12 @@ class AddStep implements GuidedChange {
         FormSchema form = texts.editorForm("step")
                 .withChoice("who", assigneeOptions.options(file, LocaleContextHolder.getLocale()))
                 .withChoice("condition", when);
-        return new Prompt(file.id().equals(GATE) ? form.without("review") : form, initial);
+        if (file.id().equals(GATE)) {
+            return new Prompt(form.without(DifferentPeople.FIELD, "review"), initial);
+        }
+        return DifferentPeople.otherReviews(texts.graph(file), "").isEmpty()
+                ? new Prompt(form.without(DifferentPeople.FIELD), initial)
+                : new Prompt(form.withDefault(DifferentPeople.FIELD, BooleanNode.TRUE), initial);
     }
 
     @Override
@@ -102,6 +108,9 @@ class AddStep implements GuidedChange {
                 who);
         ProcessGraph.setDueDays(task, answers.path("dueDays").asInt(0));
         new StepInsertion(graph, previous).insert(task, lane, condition);
+        if (answers.path(DifferentPeople.FIELD).asBoolean(false)) {
+            DifferentPeople.require(graph, task);
+        }
         DraftFile draft = file.in(form.save(texts));
         return texts.withGraph(decision == null ? draft : reviews.add(draft, graph, task, decision, previous), graph);
     }

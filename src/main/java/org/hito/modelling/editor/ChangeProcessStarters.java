@@ -3,6 +3,7 @@ package org.hito.modelling.editor;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.workflow.region.RequestModel;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
@@ -44,7 +45,9 @@ class ChangeProcessStarters implements GuidedChange {
     public Prompt prompt(DraftFile file, String element) {
         ObjectNode initial = JsonNodeFactory.instance.objectNode();
         String groups = file.xml().first("process").getAttributeNS(ModelXml.CAMUNDA, "candidateStarterGroups");
-        Stream.of(groups.split(",")).map(String::strip).forEach(initial.putArray(STARTERS)::add);
+        (groups.isBlank() ? RequestModel.STARTER_ROLES.stream() : Stream.of(groups.split(",")))
+                .map(String::strip)
+                .forEach(initial.putArray(STARTERS)::add);
         return new Prompt(
                 texts.editorForm("request")
                         .only(List.of(STARTERS))

@@ -86,7 +86,15 @@ record DraftFile(String name, SortedMap<String, byte[]> own) {
     boolean isRequest() {
         return type() == Type.PROCESS
                 && !SHIPPED.containsKey(name)
-                && xml().first("process").hasAttributeNS(ModelXml.CAMUNDA, "candidateStarterGroups");
+                && xml().all("startEvent").stream().anyMatch(it -> it.hasAttributeNS(ModelXml.CAMUNDA, "formRef"));
+    }
+
+    /** Empty unless it is a request. */
+    Optional<DraftFile> startForm() {
+        return xml().all("startEvent").stream()
+                .map(this::formOf)
+                .filter(it -> isRequest() && it.exists())
+                .findFirst();
     }
 
     /** Whether it is a process that a chamber may add steps to. */

@@ -4,10 +4,12 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.hito.form.FieldType;
 import org.hito.form.FormField;
+import org.hito.workflow.region.ModelFiles;
 import org.springframework.util.StringUtils;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -23,6 +25,8 @@ final class FormBuilder {
     private final Set<String> takenKeys;
     private final Map<String, String> english = new HashMap<>();
 
+    private Optional<DraftFile> startForm = Optional.empty();
+
     /** @param takenKeys the keys that new questions must not have */
     private FormBuilder(DraftFile file, FormJson form, Set<String> takenKeys) {
         this.file = file;
@@ -31,12 +35,20 @@ final class FormBuilder {
     }
 
     static FormBuilder edit(DraftFile file) {
-        return new FormBuilder(file, file.json(), keysInFolder(file));
+        FormBuilder builder = new FormBuilder(file, file.json(), keysInFolder(file));
+        builder.startForm = DraftFile.all(file.own()).stream()
+                .filter(it -> it.isRequest() && ModelFiles.usesForm(it.content(), file.id()))
+                .flatMap(it -> it.startForm().stream())
+                .findFirst();
+        return builder;
     }
 
     /** A new form for a task of the process. */
     static FormBuilder create(DraftFile process, BilingualText title) {
-        return create(process.formNamed(process.freeFileId(title.spanish())), title, keysInFolder(process));
+        FormBuilder builder =
+                create(process.formNamed(process.freeFileId(title.spanish())), title, keysInFolder(process));
+        builder.startForm = process.startForm();
+        return builder;
     }
 
     static FormBuilder create(DraftFile file, BilingualText title, Set<String> takenKeys) {
@@ -63,6 +75,11 @@ final class FormBuilder {
     /** Adds the question that an administrator has described in one of the editor's forms. */
     void add(JsonNode question) {
         BilingualText label = BilingualText.of(question, "label");
+        Optional<ObjectNode> first = askedAtStart(label);
+        if (first.isPresent()) {
+            repeat(first.get(), label);
+            return;
+        }
         String type = question.path("type").asString();
         List<BilingualText> options = BilingualText.of(question, "options").lines();
         FieldType list = options.size() > MAX_RADIO_OPTIONS ? FieldType.SELECT : FieldType.RADIO;
@@ -76,6 +93,28 @@ final class FormBuilder {
             addOption(field, "NO", BilingualText.NO);
         }
         options.forEach(it -> addOption(field, FormJson.freeValue(field, it.spanish()), it));
+    }
+
+    /** The field with this label in the start form of the request that this form belongs to. */
+    private Optional<ObjectNode> askedAtStart(BilingualText label) {
+        return startForm.stream()
+                .filter(it -> !it.name().equals(file.name()))
+                .flatMap(it -> it.json().questions().entrySet().stream())
+                .filter(it -> !form.questions().containsKey(it.getKey())
+                        && it.getKey().equals(it.getValue().path("key").asString("")))
+                .map(Map.Entry::getValue)
+                .filter(it -> FormJson.label(it)
+                        .strip()
+                        .equalsIgnoreCase(label.spanish().strip()))
+                .findFirst();
+    }
+
+    /** A later step shows the requester's answer, and cannot change what earlier steps have approved. */
+    private void repeat(ObjectNode first, BilingualText label) {
+        ObjectNode copy = first.deepCopy().put("readonly", true);
+        copy.remove(List.of("validate", "conditional", "defaultValue"));
+        form.add(copy);
+        english.put(file.textPrefix() + "." + copy.path("key").asString(), label.english());
     }
 
     /** The key gets a number if it is taken. */

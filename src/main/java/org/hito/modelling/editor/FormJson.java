@@ -68,6 +68,10 @@ final class FormJson {
         return field;
     }
 
+    void add(ObjectNode field) {
+        end().withArrayProperty("components").add(field);
+    }
+
     /** A form that consists of groups may be shown in steps, so a new question joins the last group. */
     private ObjectNode end() {
         JsonNode components = root.path("components");

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.hito.form.FormSchema;
 import org.hito.workflow.region.RequestModel;
 import org.hito.workflow.region.TaskAssignment;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -56,15 +57,17 @@ class ReassignStep implements GuidedChange {
 
     @Override
     public Prompt prompt(DraftFile file, String id) {
-        Element task = texts.graph(file).node(id);
+        ProcessGraph graph = texts.graph(file);
+        Element task = graph.node(id);
         ObjectNode initial = JsonNodeFactory.instance.objectNode().put("who", AssigneeOptions.of(task));
         Optional.ofNullable(TaskAssignment.of(it -> task.getAttributeNS(ModelXml.CAMUNDA, it))
                         .workingDays())
                 .ifPresent(it -> initial.put("dueDays", it));
-        return new Prompt(
-                texts.editorForm("reassign")
-                        .withChoice("who", assigneeOptions.options(file, LocaleContextHolder.getLocale())),
-                initial);
+        FormSchema form = texts.editorForm("reassign")
+                .withChoice("who", assigneeOptions.options(file, LocaleContextHolder.getLocale()));
+        return offersDifferentPerson(graph, task)
+                ? new Prompt(form, initial.put(DifferentPeople.FIELD, DifferentPeople.applies(graph, task)))
+                : new Prompt(form.without(DifferentPeople.FIELD), initial);
     }
 
     @Override
@@ -79,11 +82,24 @@ class ReassignStep implements GuidedChange {
                 : lanes.forPerformers(who, assigneeOptions.laneName(who), task);
         AssigneeOptions.assign(task, who);
         ProcessGraph.setDueDays(task, answers.path("dueDays").asInt(0));
+        boolean different = answers.path(DifferentPeople.FIELD).asBoolean(false);
+        if (offersDifferentPerson(graph, task) && different != DifferentPeople.applies(graph, task)) {
+            if (different) {
+                DifferentPeople.require(graph, task);
+            } else {
+                DifferentPeople.release(graph, task);
+            }
+        }
         if (!after.equals(before)) {
             changeLane(graph, task, after);
             before.ifPresent(lanes::removeIfEmpty);
         }
         return texts.withGraph(file, graph);
+    }
+
+    private static boolean offersDifferentPerson(ProcessGraph graph, Element task) {
+        return ReviewLoop.isReview(graph, task)
+                && !DifferentPeople.otherReviews(graph, ModelXml.id(task)).isEmpty();
     }
 
     private static void changeLane(ProcessGraph graph, Element task, Optional<Element> lane) {

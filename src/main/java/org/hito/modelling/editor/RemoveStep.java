@@ -54,6 +54,7 @@ class RemoveStep implements GuidedChange {
         StepBlock block = StepBlock.of(graph, graph.node(task)).orElseThrow();
         List<Element> nodes = block.nodes();
         Optional<Element> lane = lanes.of(block.task());
+        DifferentPeople.release(graph, block.task());
         block.remove();
         lane.ifPresent(lanes::removeIfEmpty);
         return editableSteps.withoutUnusedForms(texts.withGraph(file, graph), nodes);

@@ -87,7 +87,7 @@ class RequestProcessGenerator {
             FormBuilder form =
                     FormBuilder.create(file.formNamed(file.freeId(file.id() + "-review")), text("review"), Set.of());
             ProcessGraph.useForm(review, form.id());
-            reviews.addToRequest(graph, review, reviews.ask(form, true), review);
+            reviews.addToRequest(graph, review, reviews.ask(form, true));
             file = file.in(form.save(texts));
         }
         return texts.withGraph(file, graph);

@@ -55,11 +55,7 @@ class ReviewLoop {
      */
     DraftFile add(DraftFile file, ProcessGraph graph, Element review, String key, Element previous) {
         if (file.isRequest()) {
-            addToRequest(
-                    graph,
-                    review,
-                    key,
-                    graph.target(graph.outgoing(start(graph)).get(0)));
+            addToRequest(graph, review, key);
             return file;
         }
         Element decision = decide(graph, review, key);
@@ -79,13 +75,14 @@ class ReviewLoop {
         return file.in(form.save(texts));
     }
 
-    /** @param restart where a corrected request goes on */
-    void addToRequest(ProcessGraph graph, Element review, String key, Element restart) {
+    void addToRequest(ProcessGraph graph, Element review, String key) {
+        Element start = RequestRestart.start(graph).orElseThrow(UnreadableFile::new);
+        Element restart = graph.target(graph.outgoing(start).get(0));
         Lanes lanes = new Lanes(graph);
         DiagramCanvas canvas = new DiagramCanvas(graph.model());
         DiagramRouter router = new DiagramRouter(graph);
         Element decision = decide(graph, review, key);
-        String startForm = start(graph).getAttributeNS(ModelXml.CAMUNDA, "formRef");
+        String startForm = start.getAttributeNS(ModelXml.CAMUNDA, "formRef");
         Element correction = correction(graph, review, "correct-request", startForm, RequestModel.REQUESTER);
         Element denied = graph.name(
                 graph.add("endEvent", "EndEvent_DeniedIn" + StepBlock.baseName(review), decision), text("denied"));
@@ -108,14 +105,7 @@ class ReviewLoop {
         router.label(denied);
     }
 
-    private static Element start(ProcessGraph graph) {
-        return graph.model().all("startEvent").stream()
-                .filter(it -> it.hasAttributeNS(ModelXml.CAMUNDA, "formRef"))
-                .findFirst()
-                .orElseThrow(UnreadableFile::new);
-    }
-
-    private static boolean isReview(ProcessGraph graph, Element task) {
+    static boolean isReview(ProcessGraph graph, Element task) {
         return StepBlock.onward(graph, task)
                 .filter(it -> !graph.source(it).equals(task))
                 .isPresent();
@@ -149,7 +139,12 @@ class ReviewLoop {
 
     private Element correction(ProcessGraph graph, Element review, String text, String form, String who) {
         return graph.addTask(
-                "UserTask_Correct" + StepBlock.baseName(review), review, text(text), text(text + ".help"), form, who);
+                RequestRestart.CORRECTION_ID + StepBlock.baseName(review),
+                review,
+                text(text),
+                text(text + ".help"),
+                form,
+                who);
     }
 
     private static void draw(ProcessGraph graph, Element review, Element correction, Optional<Element> lane) {

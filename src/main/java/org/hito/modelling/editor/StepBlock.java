@@ -33,7 +33,8 @@ record StepBlock(ProcessGraph graph, Element task, Element entry, Element exit, 
                     .filter(it -> graph.incoming(it).size() == 1)
                     .toList();
             List<Element> entries = graph.incoming(task).stream()
-                    .filter(it -> !rejectionElements.contains(graph.source(it)))
+                    .filter(it -> !rejectionElements.contains(graph.source(it))
+                            && !RequestRestart.isCorrection(graph, graph.source(it)))
                     .toList();
             return entries.size() == 1
                     ? Optional.of(new StepBlock(graph, task, entries.get(0), exit, rejectionElements))

@@ -6,6 +6,7 @@ import org.hito.command.Commands;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.modelling.release.ApprovalSetting;
+import org.hito.modelling.release.Bypasses;
 import org.hito.modelling.release.DraftRelease;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
@@ -34,6 +35,7 @@ class ReleasePages {
     private final ApprovalSetting approval;
     private final Commands commands;
     private final People people;
+    private final Bypasses bypasses;
 
     ReleasePages(
             ModelReleases releases,
@@ -41,13 +43,15 @@ class ReleasePages {
             ReleaseUsage usage,
             ApprovalSetting approval,
             Commands commands,
-            People people) {
+            People people,
+            Bypasses bypasses) {
         this.releases = releases;
         this.views = views;
         this.usage = usage;
         this.approval = approval;
         this.commands = commands;
         this.people = people;
+        this.bypasses = bypasses;
     }
 
     @GetMapping("/model-releases")
@@ -65,7 +69,14 @@ class ReleasePages {
     String show(@PathVariable String id, @RequestParam(required = false) @Nullable String after, Model model) {
         ModelRelease release = releases.visible(id);
         ReleaseViews.ReleaseDetails details = views.view(release);
+        List<String> shownOnDiagrams =
+                bypasses.of(release).stream().map(Bypasses.Bypass::message).toList();
         model.addAttribute("release", release)
+                .addAttribute(
+                        "otherWarnings",
+                        details.warnings().stream()
+                                .filter(it -> !shownOnDiagrams.contains(it.message()))
+                                .toList())
                 .addAttribute("details", details)
                 .addAttribute("base", release.base() == null ? null : releases.get(release.base()))
                 .addAttribute("problemsByFile", FileProblems.of(details.problems()))

@@ -6,6 +6,7 @@ import java.util.UUID;
 import org.hito.council.advisory.Adviser;
 import org.hito.council.advisory.Consultations;
 import org.hito.council.advisory.OpinionRequest;
+import org.hito.council.advisory.OutdatedOpinions;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.project.assessment.Assessments;
@@ -13,6 +14,7 @@ import org.hito.project.assessment.ScopeFlags;
 import org.hito.project.register.Gate;
 import org.hito.project.register.Project;
 import org.hito.project.register.Projects;
+import org.hito.workflow.task.ChangedAnswer;
 import org.springframework.stereotype.Component;
 
 /**
@@ -29,6 +31,7 @@ public class GateFindings {
     private final People people;
     private final PromisedBaselines baselines;
     private final ProjectTexts projectTexts;
+    private final OutdatedOpinions outdated;
 
     GateFindings(
             Projects projects,
@@ -37,7 +40,8 @@ public class GateFindings {
             Consultations consultations,
             People people,
             PromisedBaselines baselines,
-            ProjectTexts projectTexts) {
+            ProjectTexts projectTexts,
+            OutdatedOpinions outdated) {
         this.projects = projects;
         this.assessments = assessments;
         this.flags = flags;
@@ -45,6 +49,7 @@ public class GateFindings {
         this.people = people;
         this.baselines = baselines;
         this.projectTexts = projectTexts;
+        this.outdated = outdated;
     }
 
     public String of(UUID id) {
@@ -88,6 +93,11 @@ public class GateFindings {
         List<String> lines = new ArrayList<>();
         lines.add(projectTexts.text(
                 "project.findings.advice", heard.given(), heard.advisers().size()));
+        List<ChangedAnswer> changes = outdated.changedSince(heard);
+        if (!changes.isEmpty()) {
+            lines.add(projectTexts.text("reviews.outdated.opinions"));
+            changes.forEach(it -> lines.add("• " + it.withoutValues().line()));
+        }
         for (Adviser adviser : heard.advisers()) {
             String name =
                     people.find(adviser.person()).map(PersonView::displayName).orElse("");

@@ -48,6 +48,14 @@ class RequestApi {
                 .with(views::summaries);
     }
 
+    @GetMapping("/api/requests")
+    @Operation(summary = "List the requests that the caller may read, across initiatives, newest first")
+    PageOf<RequestViews.RequestSummary> readable(
+            @RequestParam(required = false) @Nullable String after,
+            @RequestParam(required = false) @Nullable Integer limit) {
+        return requests.readable().page(after, PageLimit.of(limit)).with(views::summaries);
+    }
+
     @GetMapping("/api/requests/{id}")
     @Operation(summary = "Read a request with its steps and votes")
     RequestViews.RequestDetail one(@PathVariable String id) {

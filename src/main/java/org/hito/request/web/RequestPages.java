@@ -1,5 +1,6 @@
 package org.hito.request.web;
 
+import java.util.Locale;
 import java.util.UUID;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.initiative.Initiatives;
@@ -15,6 +16,7 @@ import org.hito.request.RequestTypes;
 import org.hito.request.RequestViews;
 import org.hito.request.RequestViews.RequestSummary;
 import org.hito.request.Requests;
+import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -35,6 +37,7 @@ class RequestPages {
     private final Initiatives initiatives;
     private final TeamAccess team;
     private final Lists lists;
+    private final MessageSource messages;
 
     RequestPages(
             Requests requests,
@@ -44,7 +47,8 @@ class RequestPages {
             InitiativeFrames frames,
             Initiatives initiatives,
             TeamAccess team,
-            Lists lists) {
+            Lists lists,
+            MessageSource messages) {
         this.requests = requests;
         this.types = types;
         this.views = views;
@@ -53,10 +57,12 @@ class RequestPages {
         this.initiatives = initiatives;
         this.team = team;
         this.lists = lists;
+        this.messages = messages;
     }
 
     @GetMapping("/initiatives/{id}/requests")
-    String all(@PathVariable String id, Model model) {
+    String all(@PathVariable String id, Model model, Locale locale) {
+        String overdue = messages.getMessage("requests.overdue", null, locale);
         UUID initiative = Ids.ofInitiative(id);
         RecordList<RequestSummary> list =
                 lists.of("requests", requests.of(initiative).with(views::summaries));
@@ -75,6 +81,8 @@ class RequestPages {
                 .sql("status")
                 .filter();
         list.text("outcome", RequestSummary::outcomeLabel).below(status);
+        Column<RequestSummary> holders = list.text("holders", it -> String.join(", ", it.holders()));
+        list.text("overdue", it -> it.overdue() ? overdue : null).below(holders).lateIf(RequestSummary::overdue);
         list.empty("requests.none").addTo(model);
         model.addAttribute("initiative", frames.of(initiative));
         model.addAttribute("types", types.mineIn(initiative));

@@ -13,6 +13,7 @@ import org.camunda.bpm.engine.spring.SpringProcessEngineConfiguration;
 import org.camunda.bpm.spring.boot.starter.configuration.Ordering;
 import org.camunda.bpm.spring.boot.starter.configuration.impl.AbstractCamundaConfiguration;
 import org.hito.audit.AuditLog;
+import org.hito.workflow.region.ModelParse;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
@@ -69,7 +70,7 @@ class EngineSettings extends AbstractCamundaConfiguration {
         engine.setHistory(StepHistoryLevel.NAME);
         engine.setHistoryEventHandler(new StepHistoryHandler(() -> beans.getBean(AuditLog.EngineHistory.class)));
         engine.setHistoryEventProducer(new CachingHistoryEventProducer());
-        engine.setEnforceHistoryTimeToLive(true);
+        engine.setHistoryTimeToLive(ModelParse.TIME_TO_LIVE);
         // Nothing may be deleted before {@link ProcessHistoryArchiver} has archived it, so no removal time is written
         // either.
         engine.setHistoryCleanupEnabled(false);

@@ -1,5 +1,7 @@
 package org.hito.workflow.engine;
 
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -37,6 +39,32 @@ public class TaskAssignments {
                 .filter(it -> it.form().equals(form) && !it.includesDirector())
                 .findFirst()
                 .orElse(drawn);
+    }
+
+    /**
+     * The tasks whose people may not do this one: their forms by element id. The rule also binds a chamber's own step that another
+     * task names, so that it holds in whichever order the two are done.
+     */
+    public Map<String, String> differentFrom(String definition, String element, String form) {
+        Map<String, TaskAssignment> all = in(definition);
+        List<String> own = hasFixedForm(definition, element)
+                ? List.of(element)
+                : all.keySet().stream()
+                        .filter(it -> Objects.requireNonNull(all.get(it)).form().equals(form))
+                        .toList();
+        Set<String> named = all.entrySet().stream()
+                .filter(it -> own.contains(it.getKey()))
+                .flatMap(it -> it.getValue().differentFrom().stream())
+                .collect(Collectors.toSet());
+        return all.entrySet().stream()
+                .filter(it -> named.contains(it.getKey())
+                        || (!Collections.disjoint(it.getValue().differentFrom(), own) && !ShippedModels.hasForm(form)))
+                .collect(Collectors.toMap(Map.Entry::getKey, it -> it.getValue().form()));
+    }
+
+    public boolean separatesPeople(String definition) {
+        return in(definition).values().stream()
+                .anyMatch(it -> !it.differentFrom().isEmpty());
     }
 
     /** Whether the element always shows the same form. */

@@ -1,7 +1,10 @@
 package org.hito.workflow.engine;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.camunda.bpm.engine.delegate.TaskListener;
 import org.camunda.bpm.engine.impl.bpmn.behavior.UserTaskActivityBehavior;
 import org.camunda.bpm.engine.impl.bpmn.parser.AbstractBpmnParseListener;
@@ -13,6 +16,7 @@ import org.camunda.bpm.engine.impl.util.xml.Element;
 import org.camunda.bpm.engine.spring.SpringProcessEngineConfiguration;
 import org.camunda.bpm.spring.boot.starter.configuration.Ordering;
 import org.camunda.bpm.spring.boot.starter.configuration.impl.AbstractCamundaConfiguration;
+import org.hito.workflow.region.ExtensionProperties;
 import org.hito.workflow.region.TaskAssignment;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.core.annotation.Order;
@@ -52,15 +56,31 @@ class TaskWatcherPlugin extends AbstractCamundaConfiguration {
                     .putMapEntry(
                             TaskAssignments.PROPERTY,
                             definition.getKey(),
-                            TaskAssignment.of(name -> element.attributeNS(BpmnParse.CAMUNDA_BPMN_EXTENSIONS_NS, name)));
+                            TaskAssignment.of(name -> element.attributeNS(BpmnParse.CAMUNDA_BPMN_EXTENSIONS_NS, name))
+                                    .differentFrom(property(element, ExtensionProperties.DIFFERENT_FROM))
+                                    .withInitiator(Objects.toString(
+                                            activity.getProcessDefinition()
+                                                    .getProperty(BpmnParse.PROPERTYNAME_INITIATOR_VARIABLE_NAME),
+                                            "")));
             definition.getCandidateGroupIdExpressions().clear();
             definition.getCandidateUserIdExpressions().clear();
             definition.setAssigneeExpression(null);
             definition.setDueDateExpression(null);
+            definition.setFollowUpDateExpression(null);
+            definition.setPriorityExpression(null);
             definition.addTaskListener(
                     TaskListener.EVENTNAME_CREATE, task -> watcherSupplier.get().forEach(it -> it.created(task)));
             definition.addTaskListener(
                     TaskListener.EVENTNAME_DELETE, task -> watcherSupplier.get().forEach(it -> it.deleted(task)));
+        }
+
+        private String property(Element task, String name) {
+            return Stream.ofNullable(task.element("extensionElements"))
+                    .flatMap(it -> it.elementsNS(BpmnParse.CAMUNDA_BPMN_EXTENSIONS_NS, "properties").stream())
+                    .flatMap(it -> it.elementsNS(BpmnParse.CAMUNDA_BPMN_EXTENSIONS_NS, "property").stream())
+                    .filter(it -> it.attribute("name", "").strip().equals(name))
+                    .map(it -> it.attribute("value", ""))
+                    .collect(Collectors.joining(","));
         }
 
         private Object innerBehavior(ActivityImpl multiInstance) {

@@ -1,6 +1,5 @@
 package org.hito.workflow.logic;
 
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +13,7 @@ import java.util.stream.Collectors;
 import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.repository.ProcessDefinition;
+import org.hito.workflow.engine.FormRoles;
 import org.hito.workflow.prefill.FormAnswerSource;
 import org.hito.workflow.region.ConnectedModel;
 import org.hito.workflow.region.CustomVariables;
@@ -43,6 +43,7 @@ public class ProcessAnswers {
     private final List<FormAnswerSource> given;
     private final JdbcClient jdbc;
     private final JsonMapper json;
+    private final FormRoles roles;
     private final Map<String, CustomVariables> byDefinition = new ConcurrentHashMap<>();
 
     ProcessAnswers(
@@ -50,12 +51,14 @@ public class ProcessAnswers {
             FormEntries entries,
             List<FormAnswerSource> given,
             JdbcClient jdbc,
-            JsonMapper json) {
+            JsonMapper json,
+            FormRoles roles) {
         this.repository = repository;
         this.entries = entries;
         this.given = given;
         this.jdbc = jdbc;
         this.json = json;
+        this.roles = roles;
     }
 
     /** The keys of the answers that a condition or table reads and that differ between two versions of a form's data. */
@@ -83,18 +86,21 @@ public class ProcessAnswers {
         Optional<ObjectNode> data = own.sources(name).stream()
                 .flatMap(it -> (it.ofInitiative()
                                 ? initiative.get().flatMap(id -> ofInitiative(id, it.form()))
-                                : newest(businessKey, List.of(it.form())))
+                                : newest(businessKey, List.of(it.form()), name))
                         .stream())
                 .findFirst()
-                .or(() -> newest(businessKey, own.formsAsking(name)));
+                .or(() -> newest(businessKey, own.formsAsking(name), name));
         return value(
                 own.named(name).get(0).kind(), data.map(it -> it.path(name)).orElse(MissingNode.getInstance()));
     }
 
-    private Optional<ObjectNode> newest(String businessKey, List<String> forms) {
-        return forms.stream()
-                .flatMap(form -> entries.newestAbout(businessKey, form).stream())
-                .max(Comparator.comparing(FormEntry::at))
+    /** A repeated field that was left empty or was hidden erases nothing. */
+    private Optional<ObjectNode> newest(String businessKey, List<String> forms, String name) {
+        return entries.about(businessKey).stream()
+                .filter(it -> forms.contains(it.form()))
+                .filter(it -> it.data().has(name)
+                        || !roles.of(it.deployment(), it.form()).repeated().containsKey(name))
+                .reduce((earlier, later) -> later)
                 .map(FormEntry::data);
     }
 

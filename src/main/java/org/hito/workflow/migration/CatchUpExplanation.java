@@ -2,6 +2,8 @@ package org.hito.workflow.migration;
 
 import java.util.List;
 import java.util.Optional;
+import org.hito.workflow.task.FormEntries;
+import org.hito.workflow.task.Reviews;
 import org.hito.workflow.task.TaskAside;
 import org.hito.workflow.task.TaskFacts;
 import org.hito.workflow.task.TaskRepairs;
@@ -20,12 +22,22 @@ class CatchUpExplanation implements TaskAside {
     private final OutdatedAnswers outdated;
     private final MessageSource messages;
     private final TaskRepairs tasks;
+    private final FormEntries entries;
+    private final Reviews reviews;
 
-    CatchUpExplanation(CatchUpTasks catchUp, OutdatedAnswers outdated, MessageSource messages, TaskRepairs tasks) {
+    CatchUpExplanation(
+            CatchUpTasks catchUp,
+            OutdatedAnswers outdated,
+            MessageSource messages,
+            TaskRepairs tasks,
+            FormEntries entries,
+            Reviews reviews) {
         this.catchUp = catchUp;
         this.outdated = outdated;
         this.messages = messages;
         this.tasks = tasks;
+        this.entries = entries;
+        this.reviews = reviews;
     }
 
     @Override
@@ -59,7 +71,10 @@ class CatchUpExplanation implements TaskAside {
                 .map(it -> text("migration.task.answer-outdated", it.question()))
                 .distinct()
                 .toList();
-        return changed.isEmpty() ? List.of(text("migration.task.catch-up")) : changed;
+        boolean renewed = entries.newestAbout(task.businessKey(), task.form())
+                .filter(reviews::isReview)
+                .isPresent();
+        return changed.isEmpty() ? List.of(text(renewed ? "reviews.renewal" : "migration.task.catch-up")) : changed;
     }
 
     private String text(String key, Object... args) {

@@ -20,6 +20,7 @@ import org.hito.platform.CurrentUser;
 import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
 import org.hito.platform.StateConflict;
+import org.hito.workflow.engine.FormRoles;
 import org.hito.workflow.engine.Models;
 import org.hito.workflow.engine.ProcessTree;
 import org.hito.workflow.task.TaskRow;
@@ -30,8 +31,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /**
- * Opens tasks for the earlier steps that a model migration has added to a running process. They run in parallel with the
- * current work, and must be done before the next decision.
+ * Opens tasks for the earlier steps that a model migration has added to a running process, and for reviews that are asked for again.
+ * They run in parallel with the current work, and must be done before the next decision.
  */
 @Component
 class CatchUpTasks {
@@ -50,6 +51,7 @@ class CatchUpTasks {
     private final Models models;
     private final CurrentUser currentUser;
     private final JdbcClient jdbc;
+    private final FormRoles roles;
 
     CatchUpTasks(
             RuntimeService runtime,
@@ -57,13 +59,15 @@ class CatchUpTasks {
             ProcessTree tree,
             Models models,
             CurrentUser currentUser,
-            JdbcClient jdbc) {
+            JdbcClient jdbc,
+            FormRoles roles) {
         this.runtime = runtime;
         this.state = state;
         this.tree = tree;
         this.models = models;
         this.currentUser = currentUser;
         this.jdbc = jdbc;
+        this.roles = roles;
     }
 
     /** The open catch-up tasks of the instance, its callers and the instances that they called. */
@@ -151,6 +155,13 @@ class CatchUpTasks {
         }
     }
 
+    /** Opens a finished task again. Whatever its answer, the main flow stays where it is. */
+    void repeat(String instance, String definition, FlowNode task) {
+        FlowGraph graph = state.graph(definition);
+        CatchUpPlan plan = new CatchUpPlan(graph, state.facts(instance, definition), pending(instance, graph));
+        open(instance, plan, List.of(task), true);
+    }
+
     /**
      * Opens what follows a catch-up task. It runs inside the engine's command, so queries still find that task.
      *
@@ -175,8 +186,9 @@ class CatchUpTasks {
     @EventListener
     void submitted(TaskSubmitted event) {
         TaskRow task = event.task();
-        // No instance is ever migrated to a first version.
-        if (RunningInstance.VOTES.contains(task.process()) || models.version(task.processDefinition()) == 1) {
+        // No instance is ever migrated to a first version, so only a review can be repeated there.
+        if (RunningInstance.VOTES.contains(task.process())
+                || (models.version(task.processDefinition()) == 1 && !roles.hasReviews(task.processDefinition()))) {
             return;
         }
         awaitedBy(task, inTreeOf(task.processInstance())).ifPresent(names -> {

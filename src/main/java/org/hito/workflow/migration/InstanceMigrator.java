@@ -28,6 +28,7 @@ import org.hito.workflow.engine.Processes;
 import org.hito.workflow.migration.InstanceState.Token;
 import org.hito.workflow.migration.MigrationChange.Kind;
 import org.hito.workflow.migration.OutdatedAnswers.OutdatedAnswer;
+import org.hito.workflow.migration.UnaskedQuestions.Unasked;
 import org.hito.workflow.region.TaskAssignment;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
@@ -48,6 +49,7 @@ class InstanceMigrator {
     private final ProcessTree tree;
     private final Models models;
     private final OutdatedAnswers outdatedAnswers;
+    private final UnaskedQuestions unaskedQuestions;
 
     InstanceMigrator(
             RuntimeService runtime,
@@ -57,7 +59,8 @@ class InstanceMigrator {
             StepWaivers waivers,
             ProcessTree tree,
             Models models,
-            OutdatedAnswers outdatedAnswers) {
+            OutdatedAnswers outdatedAnswers,
+            UnaskedQuestions unaskedQuestions) {
         this.runtime = runtime;
         this.state = state;
         this.definitions = definitions;
@@ -66,6 +69,7 @@ class InstanceMigrator {
         this.tree = tree;
         this.models = models;
         this.outdatedAnswers = outdatedAnswers;
+        this.unaskedQuestions = unaskedQuestions;
     }
 
     void migrate(RunningInstance instance, Request request) {
@@ -137,6 +141,8 @@ class InstanceMigrator {
                     .flatMap(it -> target.tasksWith(it.form()).stream())
                     .filter(CatchUpPlan::supports)
                     .forEach(this::forget);
+            List<Unasked> unasked = unaskedQuestions.of(instance);
+            unasked.stream().flatMap(it -> repeatable(it.form()).stream()).forEach(this::forget);
             TokenMoves moves = new TokenMoves(source, target, visited, current, mapped);
             moves.noLongerParallel().ifPresent(it -> block("no-longer-parallel", it.getId()));
             cancelRemoved(mapped, moves);
@@ -147,8 +153,10 @@ class InstanceMigrator {
             MigrationReplay path = pathInTarget(moves.positions());
             Set<FlowNode> required = new HashSet<>(inTarget(openCatchUp));
             outdated.forEach(it -> required.addAll(askAgain(it, path)));
+            Set<FlowNode> offered = new HashSet<>();
+            unasked.forEach(it -> offered.addAll(offer(it, path, required)));
             path.skipped().stream()
-                    .filter(it -> !required.contains(it))
+                    .filter(it -> !required.contains(it) && !offered.contains(it))
                     .forEach(it -> skip(it, path.isConditional(it)));
             finished.retainAll(target.from(moves.positions()));
             finished.forEach(this::repeat);
@@ -208,6 +216,47 @@ class InstanceMigrator {
                     tasks.stream().filter(path.skipped()::contains).toList();
             behind.forEach(it -> request.changes()
                     .add(Kind.FORM_CHANGED, it.getId(), "answer-outdated", label(it.getId()), answer.question()));
+            return behind;
+        }
+
+        private List<UserTask> repeatable(String form) {
+            return target.tasksWith(form).stream()
+                    .filter(state.facts(instance.id(), instance.latest())::canRepeat)
+                    .toList();
+        }
+
+        /**
+         * A finished step is not waived for lack of a new question. The step that depends on the answer is.
+         *
+         * @return the finished tasks that can ask the question
+         */
+        private List<UserTask> offer(Unasked question, MigrationReplay path, Set<FlowNode> required) {
+            List<UserTask> tasks = repeatable(question.form());
+            if (tasks.isEmpty()) {
+                request.changes()
+                        .add(
+                                Kind.FORM_CHANGED,
+                                instance.process(),
+                                "question-unaskable",
+                                question.question(),
+                                question.stepName());
+            }
+            List<UserTask> behind = tasks.stream()
+                    .filter(it -> path.skipped().contains(it) && !required.contains(it))
+                    .toList();
+            behind.forEach(it -> request.changes()
+                    .add(
+                            Kind.STEP_SKIPPED,
+                            it.getId(),
+                            "question-unasked",
+                            label(it.getId()),
+                            question.question(),
+                            question.stepName()));
+            if (!behind.isEmpty()
+                    && request.skipped() == SkippedSteps.WAIVE
+                    && !path.skipped().contains(question.step())) {
+                waivers.add(instance.initiative(), instance.businessKey(), question.step(), request.grounds());
+            }
             return behind;
         }
 

@@ -45,6 +45,11 @@ class MigrationRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(INSTANCE, WAIVER);
+        return List.of(
+                RecordType.withoutTable("review-renewal")
+                        .readableBy(ReadRule.TEAM)
+                        .events(AskReviewAgain.ASKED),
+                INSTANCE,
+                WAIVER);
     }
 }

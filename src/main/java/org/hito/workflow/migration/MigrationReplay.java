@@ -159,7 +159,7 @@ final class MigrationReplay {
                 .toList();
     }
 
-    private static List<String> namesReadAfter(FlowNode node) {
+    static List<String> namesReadAfter(FlowNode node) {
         return FlowGraph.outgoing(node).stream()
                 .flatMap(it -> NAME.matcher(FlowGraph.condition(it)).results())
                 .map(MatchResult::group)

@@ -47,7 +47,9 @@ public final class AssignmentCheck {
                         file, id, "due-date", assignment.dueDate(), TaskAssignment.MAX_WORKING_DAYS));
             }
             if (GATE_DECISIONS.contains(assignment.form())
-                    && !(assignment.includesDirector() && assignment.groups().size() == 1)) {
+                    && !(assignment.includesDirector()
+                            && assignment.groups().size() == 1
+                            && assignment.differentFrom().isEmpty())) {
                 faults.add(ModelFault.warning(file, id, "gate-decider"));
             }
             if (assignment.groups().contains(RequestModel.REQUESTER)
@@ -56,6 +58,11 @@ public final class AssignmentCheck {
                 faults.add(
                         ModelFault.notice(file, id, "role-not-held", RequestModel.REQUESTER, roles(MethodCheck.LIFE)));
             }
+            assignment.differentFrom().stream()
+                    .filter(it -> it.equals(id)
+                            || ModelFiles.withForms(model).stream()
+                                    .noneMatch(other -> other.getId().equals(it)))
+                    .forEach(it -> faults.add(ModelFault.warning(file, id, "different-from", it)));
             if (followsHoldOrWithdrawal(task)) {
                 faults.add(ModelFault.warning(file, id, "step-in-hold"));
             }
@@ -94,7 +101,10 @@ public final class AssignmentCheck {
         for (UserTask task : model.getModelElementsByType(UserTask.class)) {
             TaskAssignment assignment = TaskAssignment.of(task);
             Set<String> roles = rolesByForm.get(assignment.form());
-            if (roles != null && !(assignment.person().isEmpty() && roles.containsAll(assignment.groups()))) {
+            if (roles != null
+                    && !(assignment.person().isEmpty()
+                            && roles.containsAll(assignment.groups())
+                            && assignment.differentFrom().isEmpty())) {
                 faults.add(ModelFault.warning(file, task.getId(), "team-step", String.join(", ", roles)));
             }
         }
@@ -111,7 +121,7 @@ public final class AssignmentCheck {
             List<String> roles = TaskAssignment.of(original).groups();
             if (!TaskAssignment.ROLES.containsAll(assignment.groups())) {
                 faults.add(ModelFault.error(file, task.getId(), "assignment-fixed", String.join(",", roles)));
-            } else if (!assignment.equals(new TaskAssignment(assignment.form(), roles, "", ""))) {
+            } else if (!assignment.equals(new TaskAssignment(assignment.form(), roles, "", "", List.of()))) {
                 faults.add(ModelFault.warning(file, task.getId(), "assignment-fixed", String.join(",", roles)));
             }
         }

@@ -39,7 +39,9 @@ final class BpmnAllowList {
             "http://www.w3.org/2000/xmlns/",
             "http://www.w3.org/2001/XMLSchema-instance",
             "http://www.omg.org/spec/BPMN/20100524/DI",
-            "http://camunda.org/schema/modeler/1.0");
+            "http://camunda.org/schema/modeler/1.0",
+            "http://bpmn.io/schema/bpmn/biocolor/1.0",
+            "http://www.signavio.com");
 
     private static final Set<String> DRAWINGS = Set.of(
             "collaboration",
@@ -54,15 +56,31 @@ final class BpmnAllowList {
             "dataStoreReference",
             "dataInputAssociation",
             "dataOutputAssociation",
-            "ioSpecification");
+            "ioSpecification",
+            "itemDefinition");
+
+    /** Settings for Camunda's own task list, job executor and editor. {@link ModelParse} keeps the engine from applying them. */
+    private static final Set<String> IGNORED = Set.of(
+            "camunda.async",
+            "camunda.asyncBefore",
+            "camunda.asyncAfter",
+            "camunda.exclusive",
+            "camunda.jobPriority",
+            "camunda.taskPriority",
+            "camunda.priority",
+            "camunda.followUpDate",
+            "camunda.isStartableInTasklist",
+            "camunda.diagramRelationId",
+            "camunda.modelerTemplate",
+            "camunda.modelerTemplateVersion",
+            "isImmediate");
 
     /** What to draw instead, by a pattern for the name of the unsupported element or attribute. */
     private static final Map<String, String> ALTERNATIVES = Map.of(
             "task|receiveTask", "task",
             "complexGateway|standardLoopCharacteristics|conditionalEventDefinition", "gateway",
-            "(signal|escalation|terminate|compensate|cancel)EventDefinition|transaction|adHocSubProcess", "flow",
+            "(signal|escalation|compensate|cancel)EventDefinition|transaction|adHocSubProcess", "flow",
             "camunda\\.(formKey|formData)", "form",
-            "camunda\\.(priority|followUpDate)", "due-date",
             "camunda\\.(inputOutput|variables)", "answers",
             "other\\..*", "camunda7");
 
@@ -115,12 +133,15 @@ final class BpmnAllowList {
     private final String file;
     private final Expressions expressions;
     private final Expressions conditions;
+    private final String initiator;
     private final List<ModelFault> faults;
 
-    private BpmnAllowList(String file, Expressions expressions, Expressions conditions, List<ModelFault> faults) {
+    private BpmnAllowList(
+            String file, Expressions expressions, Expressions conditions, String initiator, List<ModelFault> faults) {
         this.file = file;
         this.expressions = expressions;
         this.conditions = conditions;
+        this.initiator = initiator;
         this.faults = faults;
     }
 
@@ -137,7 +158,7 @@ final class BpmnAllowList {
         Expressions conditions = new Expressions(
                 vocabulary,
                 Stream.concat(declaredVariables(root), ownVariables.stream()).collect(Collectors.toSet()));
-        new BpmnAllowList(file, expressions, conditions, faults).element(root, "", true);
+        new BpmnAllowList(file, expressions, conditions, RequestModel.initiator(model), faults).element(root, "", true);
     }
 
     /** The engine never evaluates the mapping of an external task. {@link ExternalTaskCheck} checks it. */
@@ -190,6 +211,8 @@ final class BpmnAllowList {
         String name = name(attribute);
         String value = attribute.getNodeValue().strip();
         if (value.isEmpty()
+                || IGNORED.contains(name)
+                || (name.equals("camunda.assignee") && TaskAssignment.isVariable(value, initiator))
                 || DEFAULTS.contains(name + "=" + value)
                 || name.equals("name") && !EVALUATED_TEXTS.contains(element)) {
             return;

@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.camunda.bpm.model.bpmn.Bpmn;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
+import org.camunda.bpm.model.bpmn.instance.ExclusiveGateway;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.IntermediateCatchEvent;
 import org.camunda.bpm.model.bpmn.instance.IntermediateThrowEvent;
@@ -44,7 +45,20 @@ public final class ConnectedModel {
             list(node, "incoming", node.getIncoming(), ending("targetRef", node, flows));
             list(node, "outgoing", node.getOutgoing(), ending("sourceRef", node, flows));
         }
+        model.getModelElementsByType(ExclusiveGateway.class).forEach(ConnectedModel::setDefault);
         return model;
+    }
+
+    /** As {@link ModelParse} does for the engine. */
+    private static void setDefault(ExclusiveGateway gateway) {
+        List<SequenceFlow> plain = gateway.getOutgoing().stream()
+                .filter(it -> it.getConditionExpression() == null)
+                .toList();
+        if (gateway.getAttributeValue("default") == null
+                && plain.size() == 1
+                && gateway.getOutgoing().size() > 1) {
+            gateway.setDefault(plain.get(0));
+        }
     }
 
     /** Whether connecting has changed more than the lists of flows. */

@@ -2,6 +2,7 @@ package org.hito.workflow.region;
 
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -179,6 +180,19 @@ public final class CustomVariables {
 
     public List<RuleTask> ruleTasks() {
         return List.copyOf(ruleTasks.values());
+    }
+
+    /** An answer, and the results of the decision tables that depend on it. */
+    public Set<String> withResults(String answer) {
+        Set<String> names = new HashSet<>(Set.of(answer));
+        int known;
+        do {
+            known = names.size();
+            ruleTasks().stream()
+                    .filter(it -> !Collections.disjoint(names, it.inputs().keySet()))
+                    .forEach(it -> names.add(it.result().name()));
+        } while (names.size() > known);
+        return names;
     }
 
     public ExternalStep externalStep(String elementId) {

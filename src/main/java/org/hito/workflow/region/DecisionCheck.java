@@ -2,6 +2,7 @@ package org.hito.workflow.region;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -51,7 +52,7 @@ final class DecisionCheck {
         if (!id.equals(table.decision().getId())) {
             faults.add(ModelFault.error(file, "", "dmn-id", id));
         }
-        if (!String.valueOf(table.decision().getCamundaHistoryTimeToLiveString())
+        if (!Objects.toString(table.decision().getCamundaHistoryTimeToLiveString(), ModelParse.TIME_TO_LIVE)
                 .matches("\\d{1,9}|P\\d{1,9}D")) {
             faults.add(ModelFault.error(file, id, "time-to-live"));
         }

@@ -24,7 +24,7 @@ final class EngineParserCheck extends StandaloneProcessEngineConfiguration {
                 return super.createExpression(MemberCondition.rewrite(expression));
             }
         });
-        setEnforceHistoryTimeToLive(true);
+        setHistoryTimeToLive(ModelParse.TIME_TO_LIVE);
         initFormTypes();
         initFormFieldValidators();
     }
@@ -33,7 +33,7 @@ final class EngineParserCheck extends StandaloneProcessEngineConfiguration {
         EngineParserCheck settings = new EngineParserCheck();
         Context.setProcessEngineConfiguration(settings);
         try {
-            new BpmnParser(settings.getExpressionManager(), MemberStep::parse)
+            new BpmnParser(settings.getExpressionManager(), ModelParse::new)
                     .createParse()
                     .sourceInputStream(new ByteArrayInputStream(content))
                     .deployment(new DeploymentEntity())

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 import org.camunda.bpm.model.bpmn.instance.Activity;
 import org.camunda.bpm.model.bpmn.instance.BoundaryEvent;
+import org.camunda.bpm.model.bpmn.instance.EndEvent;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.ParallelGateway;
 import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
@@ -31,10 +32,21 @@ final class FlowIndex {
     static final String PROCESS = "";
 
     /** @param condition as the engine evaluates it */
-    record Flow(String id, String source, String target, String drawnCondition, String condition, boolean isDefault) {}
+    record Flow(String id, String source, String target, String drawnCondition, String condition, boolean isDefault) {
+
+        Set<String> variables() {
+            return Expressions.variablesIn(condition);
+        }
+    }
 
     /** @param scope the subprocess around it, or {@link #PROCESS} */
-    record Node(String id, String scope, FlowNode element, List<Flow> outgoing, long incoming) {}
+    record Node(String id, String scope, FlowNode element, List<Flow> outgoing, long incoming) {
+
+        /** Whether it is an end event of the whole process. */
+        boolean isOutcome() {
+            return element instanceof EndEvent && scope.equals(PROCESS);
+        }
+    }
 
     /** An event that can occur while a token is on or inside {@code host}. */
     record Trigger(String event, String host, boolean interrupting) {}
@@ -178,7 +190,15 @@ final class FlowIndex {
                 .toList();
     }
 
-    private Stream<String> successors(Node node) {
+    /** The nodes that can follow in the main flow, which leaves out side branches and event subprocesses. */
+    List<String> next(String id) {
+        return successors(node(id))
+                .filter(it -> trigger(node(it))
+                        .allMatch(event -> event.interrupting() && node(it).element() instanceof BoundaryEvent))
+                .toList();
+    }
+
+    Stream<String> successors(Node node) {
         Stream<String> next = node.element() instanceof SubProcess
                 ? starts(node.id()).stream()
                 : exits(node).stream().map(Flow::target);

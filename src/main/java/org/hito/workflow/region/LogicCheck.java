@@ -128,10 +128,11 @@ final class LogicCheck {
             reject(file, task, "rule-table", Objects.toString(decision, ""));
             return;
         }
-        if (!Objects.toString(task.getCamundaDecisionRefBinding(), "deployment").equals("deployment")) {
+        if (!Objects.toString(task.getCamundaDecisionRefBinding(), "deployment").matches("deployment|latest")) {
             reject(file, task, "rule-binding");
         }
-        if (!"singleEntry".equals(task.getCamundaMapDecisionResult()) || task.getLoopCharacteristics() != null) {
+        if (!Objects.toString(task.getCamundaMapDecisionResult(), "singleEntry").equals("singleEntry")
+                || task.getLoopCharacteristics() != null) {
             reject(file, task, "rule-mapping");
         }
         String result = Objects.toString(task.getCamundaResultVariable(), "");

@@ -15,6 +15,7 @@ import org.springframework.context.MessageSource;
  * @param element the id of the element or field; empty if the problem concerns the whole file
  * @param key the message, without its prefix {@code model-check.}
  * @param name how Camunda Modeler shows the element, if it is part of a process
+ * @param path the ids of the nodes and flows of a path around an approval; empty for other problems
  */
 public record ModelFault(
         String file,
@@ -22,10 +23,11 @@ public record ModelFault(
         Severity severity,
         String key,
         List<Object> arguments,
-        @Nullable ElementName name) {
+        @Nullable ElementName name,
+        List<String> path) {
 
     public ModelFault(String file, String element, Severity severity, String key, List<Object> arguments) {
-        this(file, element, severity, key, arguments, null);
+        this(file, element, severity, key, arguments, null, List.of());
     }
 
     public enum Severity {
@@ -62,13 +64,23 @@ public record ModelFault(
     }
 
     ModelFault asWarning() {
-        return new ModelFault(file, element, Severity.WARNING, key, arguments, name);
+        return new ModelFault(file, element, Severity.WARNING, key, arguments, name, path);
+    }
+
+    ModelFault along(List<String> elements) {
+        return new ModelFault(file, element, severity, key, arguments, name, List.copyOf(elements));
+    }
+
+    public boolean isBypass() {
+        return !path.isEmpty();
     }
 
     /** The same problem with the name that its element has in the model. */
     ModelFault namedIn(BpmnModelInstance model) {
         ModelElementInstance found = element.isEmpty() ? null : model.getModelElementById(element);
-        return found == null ? this : new ModelFault(file, element, severity, key, arguments, ElementName.of(found));
+        return found == null
+                ? this
+                : new ModelFault(file, element, severity, key, arguments, ElementName.of(found), path);
     }
 
     /** What is wrong and how to fix it. */

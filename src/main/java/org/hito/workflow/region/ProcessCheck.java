@@ -95,9 +95,6 @@ final class ProcessCheck {
         if (!all.get(0).isExecutable()) {
             refuse(all.get(0), "executable");
         }
-        if (all.get(0).getCamundaHistoryTimeToLiveString() == null) {
-            refuse(all.get(0), "time-to-live");
-        }
     }
 
     private void form(FlowNode task) {
@@ -105,14 +102,14 @@ final class ProcessCheck {
         if (!ModelFiles.formRef(task).equals(ANY_FORM) && !exists.test(place)) {
             refuse(task, "form-missing", place);
         }
-        if (!attribute(task, "formRefBinding").equals("deployment")) {
+        if (attribute(task, "formRefBinding").equals("version")) {
             refuse(task, "form-binding");
         }
     }
 
     private void userTask(UserTask task) {
         if (task.getDocumentations().stream().allMatch(it -> it.getTextContent().isBlank())) {
-            refuse(task, "help-missing");
+            faults.add(ModelFault.notice(file, task.getId(), "help-missing"));
         }
     }
 

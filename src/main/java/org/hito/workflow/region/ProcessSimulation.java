@@ -181,6 +181,9 @@ final class ProcessSimulation {
     }
 
     private Stream<Marking> leave(Marking state, Node node) {
+        if (node.isOutcome() && RequestModel.terminates(node.element())) {
+            return Stream.of(state.minusAll(it -> true));
+        }
         if (node.outgoing().isEmpty()) {
             String scope = node.scope();
             boolean completes = !scope.equals(FlowIndex.PROCESS)

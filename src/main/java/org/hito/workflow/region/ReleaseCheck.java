@@ -96,6 +96,7 @@ final class ReleaseCheck {
             SimulationCheck.faults(file, model, shipped, all).forEach(it -> faults.add(certain ? it : it.asWarning()));
             if (TaskAssignment.isExtensible(ModelFiles.id(file))) {
                 faults.addAll(SideEffectCheck.of(file, new FlowIndex(model)));
+                faults.addAll(BypassCheck.of(file, new ProcessReviews(file, model, all, shipped.keySet())));
             }
         }
     }

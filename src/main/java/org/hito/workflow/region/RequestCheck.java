@@ -51,6 +51,8 @@ final class RequestCheck {
         for (FlowIndex.Node node : index.nodes()) {
             if (RequestModel.isVote(node.element())) {
                 reject(node.id(), "vote-outside-request", RequestModel.VOTE);
+            } else if (RequestModel.terminates(node.element())) {
+                faults.add(ModelFault.warning(file, node.id(), "terminate"));
             } else if (hasStartForm(node)) {
                 faults.add(ModelFault.warning(file, node.id(), "not-a-request"));
             }
@@ -61,7 +63,7 @@ final class RequestCheck {
         List<String> groups = starters.stream()
                 .filter(it -> !RequestModel.STARTER_ROLES.contains(it))
                 .toList();
-        if (starters.isEmpty() || groups.stream().anyMatch(TaskAssignment.ROLES::contains)) {
+        if (groups.stream().anyMatch(TaskAssignment.ROLES::contains)) {
             reject(ModelFiles.id(file), "request-starters", String.join(", ", RequestModel.STARTER_ROLES));
         } else {
             AssignmentCheck.checkGroups(file, ModelFiles.id(file), groups, faults);
@@ -77,8 +79,10 @@ final class RequestCheck {
             reject(node.id(), "request-call", RequestModel.VOTE);
         } else if (isHitos(element)) {
             reject(node.id(), "request-standard-step");
-        } else if (element instanceof EndEvent && topLevel && !StringUtils.hasText(element.getName())) {
+        } else if (node.isOutcome() && !StringUtils.hasText(element.getName()) && hasSeveralEnds(index)) {
             reject(node.id(), "request-outcome");
+        } else if (RequestModel.terminates(element) && !topLevel) {
+            faults.add(ModelFault.warning(file, node.id(), "terminate"));
         } else if (topLevel && !index.sideTasks(node).isEmpty()) {
             reject(node.id(), "request-side-task");
         } else if (hasStartForm(node) && !topLevel) {
@@ -105,6 +109,13 @@ final class RequestCheck {
         return behaviour.startsWith("${") && !behaviour.equals(Vocabulary.REMINDER)
                 || !node.getChildElementsByType(MessageEventDefinition.class).isEmpty()
                 || shippedFiles.stream().anyMatch(it -> it.endsWith(form));
+    }
+
+    private static boolean hasSeveralEnds(FlowIndex index) {
+        return index.nodes().stream()
+                        .filter(it -> it.element() instanceof EndEvent)
+                        .count()
+                > 1;
     }
 
     private static boolean hasStartForm(FlowIndex.Node node) {

@@ -8,6 +8,8 @@ import org.camunda.bpm.model.bpmn.instance.CallActivity;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.Process;
 import org.camunda.bpm.model.bpmn.instance.StartEvent;
+import org.camunda.bpm.model.bpmn.instance.TerminateEventDefinition;
+import org.camunda.bpm.model.xml.ModelInstance;
 
 /**
  * The properties that make one of a chamber's own processes a request: who may start it, and with which form.
@@ -31,7 +33,7 @@ public record RequestModel(List<String> starters, String form) {
 
     public static final List<String> STARTER_ROLES = List.of("director", "professional", "secretary");
 
-    /** Empty unless the process is the chamber's own and names starters or a start form. The check demands both. */
+    /** Empty unless the process is the chamber's own and names starters or a start form. Without starters, the whole team may start it. */
     public static Optional<RequestModel> of(BpmnModelInstance model) {
         return model.getModelElementsByType(Process.class).stream()
                 .filter(it -> TaskAssignment.isOwn(Objects.toString(it.getId(), "")))
@@ -42,7 +44,21 @@ public record RequestModel(List<String> starters, String form) {
                                 .findFirst()
                                 .orElse("")))
                 .filter(it -> !it.starters().isEmpty() || !it.form().isEmpty())
+                .map(it -> it.starters().isEmpty() ? new RequestModel(STARTER_ROLES, it.form()) : it)
                 .findFirst();
+    }
+
+    /** The variable with which the start event of a request names the requester. Empty if there is none. */
+    static String initiator(ModelInstance model) {
+        return model.getModelElementsByType(StartEvent.class).stream()
+                .filter(it -> !ModelFiles.formRef(it).isEmpty() && it.getCamundaInitiator() != null)
+                .map(StartEvent::getCamundaInitiator)
+                .findFirst()
+                .orElse("");
+    }
+
+    static boolean terminates(FlowNode node) {
+        return !node.getChildElementsByType(TerminateEventDefinition.class).isEmpty();
     }
 
     static boolean isVote(FlowNode node) {

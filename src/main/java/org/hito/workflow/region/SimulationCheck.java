@@ -11,7 +11,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.Bpmn;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
-import org.camunda.bpm.model.bpmn.instance.EndEvent;
 import org.camunda.bpm.model.bpmn.instance.EventBasedGateway;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.ParallelGateway;
@@ -130,9 +129,10 @@ final class SimulationCheck {
         for (List<String> pair : request.report().concurrent()) {
             Node first = index.node(pair.get(0));
             Node second = index.node(pair.get(1));
-            if (isOutcome(first)
+            if (isPlainEnd(first)
                     && Stream.concat(Stream.of(second.id()), index.mainFlowAfter(second.id()).stream())
-                            .anyMatch(it -> !it.equals(first.id()) && isOutcome(index.node(it)))) {
+                            .map(index::node)
+                            .anyMatch(it -> isPlainEnd(it) && !outcome(it).equals(outcome(first)))) {
                 faults.add(ModelFault.error(file, first.id(), "request-outcomes"));
             } else if (RequestModel.isVote(first.element()) && RequestModel.isVote(second.element())) {
                 faults.add(ModelFault.error(file, first.id(), "vote-parallel"));
@@ -140,8 +140,13 @@ final class SimulationCheck {
         }
     }
 
-    private static boolean isOutcome(Node node) {
-        return node.element() instanceof EndEvent && node.scope().equals(FlowIndex.PROCESS);
+    /** A terminate end event sets the outcome, whatever the other branches have reached. */
+    private static boolean isPlainEnd(Node node) {
+        return node.isOutcome() && !RequestModel.terminates(node.element());
+    }
+
+    private static String outcome(Node end) {
+        return ElementName.label(end.element());
     }
 
     /** A review may send the team back to secure the resources again. */

@@ -19,8 +19,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param groups roles, and keys of the chamber's own groups
  * @param person a username; it takes precedence over the groups
+ * @param differentFrom the ids of the tasks whose people may not do this one
  */
-public record TaskAssignment(String form, List<String> groups, String person, String dueDate) {
+public record TaskAssignment(
+        String form, List<String> groups, String person, String dueDate, List<String> differentFrom) {
 
     public static final int MAX_WORKING_DAYS = 365;
 
@@ -73,7 +75,10 @@ public record TaskAssignment(String form, List<String> groups, String person, St
     private static final Pattern DAYS = Pattern.compile("P(\\d{1,3})D");
 
     public static TaskAssignment of(UserTask task) {
-        return of(name -> task.getAttributeValueNs(BpmnModelConstants.CAMUNDA_NS, name));
+        return of(name -> task.getAttributeValueNs(BpmnModelConstants.CAMUNDA_NS, name))
+                .differentFrom(ExtensionProperties.value(task, ExtensionProperties.DIFFERENT_FROM)
+                        .orElse(""))
+                .withInitiator(RequestModel.initiator(task.getModelInstance()));
     }
 
     /** @param attributes returns an attribute of Camunda's namespace by its name */
@@ -84,7 +89,24 @@ public record TaskAssignment(String form, List<String> groups, String person, St
                 text.apply("formRef"),
                 split(text.apply("candidateGroups")),
                 text.apply("assignee"),
-                text.apply("dueDate"));
+                text.apply("dueDate"),
+                List.of());
+    }
+
+    /** Camunda's way to give a task to the requester is an assignee such as {@code ${starter}}, which the start event names. */
+    public TaskAssignment withInitiator(String variable) {
+        return isVariable(person, variable)
+                ? new TaskAssignment(form, List.of(RequestModel.REQUESTER), "", dueDate, differentFrom)
+                : this;
+    }
+
+    static boolean isVariable(String expression, String variable) {
+        return !variable.isEmpty() && expression.matches("[$#]\\{\\s*" + Pattern.quote(variable) + "\\s*}");
+    }
+
+    /** @param ids separated by commas or spaces */
+    public TaskAssignment differentFrom(String ids) {
+        return new TaskAssignment(form, groups, person, dueDate, split(ids.replaceAll("[\\s;]+", ",")));
     }
 
     static List<String> split(String names) {
@@ -119,6 +141,10 @@ public record TaskAssignment(String form, List<String> groups, String person, St
     /** The named person, or else the groups. */
     public List<String> candidates() {
         return person.isEmpty() ? groups : List.of(person);
+    }
+
+    public boolean isForRequester() {
+        return person.isEmpty() && groups.contains(RequestModel.REQUESTER);
     }
 
     public boolean includesDirector() {

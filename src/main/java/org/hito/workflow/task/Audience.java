@@ -143,6 +143,15 @@ class Audience {
                 || seats.obtain().stream().anyMatch(it -> inBody(it.seatsOf(person), keys));
     }
 
+    /** The people whom the keys name one by one. */
+    static Set<UUID> named(Collection<String> keys) {
+        return keys.stream()
+                .map(Key::parse)
+                .filter(it -> it.role().equals(NAMED))
+                .map(Key::holder)
+                .collect(toSet());
+    }
+
     /** Whether the task is addressed to a specific person instead of a role. */
     static boolean inPerson(Collection<String> keys) {
         return keys.stream().anyMatch(it -> it.startsWith(PERSON + "@"));

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.hito.platform.RequestCache;
 import org.hito.workflow.engine.DeployedForms.DeployedForm;
@@ -35,6 +36,21 @@ public class FormEntries implements FormAnswerSource {
     public List<FormEntry> of(UUID initiative) {
         return jdbc.sql("SELECT * FROM inbox_entry WHERE initiative = ? ORDER BY at, id")
                 .param(initiative)
+                .query(row())
+                .list();
+    }
+
+    /** The entries of those of an initiative's records in which a form was submitted twice, oldest first. Ballots are left out. */
+    public List<FormEntry> revisedIn(UUID initiative) {
+        return jdbc.sql(
+                        """
+                        SELECT * FROM inbox_entry WHERE initiative = :initiative AND business_key IN (
+                          SELECT business_key FROM inbox_entry
+                          WHERE initiative = :initiative AND process NOT IN ('council-approval', 'advisory-opinion')
+                          GROUP BY business_key, form HAVING count(*) > 1)
+                        ORDER BY at, id
+                        """)
+                .param("initiative", initiative)
                 .query(row())
                 .list();
     }
@@ -106,6 +122,22 @@ public class FormEntries implements FormAnswerSource {
                             row.getTimestamp("at").toInstant());
                 });
         return authors;
+    }
+
+    /**
+     * Who did a step most recently, or has corrected its answers since. A step that was reopened after a council's remarks counts,
+     * and so does each member of a group.
+     */
+    Set<UUID> lastAuthors(String businessKey, String element, String form) {
+        return jdbc.sql(
+                        """
+                        WITH step AS (
+                          SELECT * FROM inbox_entry WHERE business_key = ? AND form = ? AND element IN (?, 'UserTask_ReworkStep'))
+                        SELECT author FROM step WHERE per_member OR task = (SELECT task FROM step ORDER BY at DESC, id LIMIT 1)
+                        """)
+                .params(businessKey, form, element)
+                .query(UUID.class)
+                .set();
     }
 
     /**

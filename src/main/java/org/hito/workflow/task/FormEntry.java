@@ -54,6 +54,24 @@ public record FormEntry(
         return versions(entries).stream().map(it -> it.get(it.size() - 1)).toList();
     }
 
+    FormEntry with(ObjectNode answers) {
+        return new FormEntry(
+                id,
+                task,
+                process,
+                partOf,
+                element,
+                form,
+                deployment,
+                formVersion,
+                businessKey,
+                initiative,
+                answers,
+                author,
+                at,
+                perMember);
+    }
+
     /** Whether the chamber has added this step. */
     public boolean isOwnStep() {
         return !ShippedModels.hasForm(form);

@@ -2,6 +2,7 @@ package org.hito.workflow.task;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.camunda.bpm.engine.delegate.VariableScope;
 import org.camunda.bpm.engine.impl.bpmn.behavior.MultiInstanceActivityBehavior;
@@ -15,6 +16,8 @@ import org.camunda.bpm.engine.impl.util.xml.Element;
 import org.hito.workflow.engine.ParseListeners;
 import org.hito.workflow.engine.TaskAssignments;
 import org.hito.workflow.region.MemberStep;
+import org.hito.workflow.region.ModelParse;
+import org.hito.workflow.region.TaskAssignment;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
@@ -49,7 +52,7 @@ class MemberStepPlugin extends AbstractProcessEnginePlugin {
 
     @Override
     public void preInit(ProcessEngineConfigurationImpl engine) {
-        engine.setBpmnParseFactory(MemberStep::parse);
+        engine.setBpmnParseFactory(ModelParse::new);
         ParseListeners.add(engine, new AbstractBpmnParseListener() {
             @Override
             public void parseMultiInstanceLoopCharacteristics(Element task, Element marker, ActivityImpl body) {
@@ -68,13 +71,11 @@ class MemberStepPlugin extends AbstractProcessEnginePlugin {
         String process = owner.getProcessDefinition().getKey();
         String businessKey = owner.getProcessBusinessKey();
         String partOf = router.module(process).partOf(process, businessKey);
-        TaskRouter.Route route = router.route(
-                partOf,
-                businessKey,
-                element,
-                null,
-                assignments.getObject().of(execution.getProcessDefinitionId(), element, ""),
-                router.module(partOf).scope(partOf, businessKey));
+        String definition = execution.getProcessDefinitionId();
+        TaskAssignment assignment = assignments.getObject().of(definition, element, "");
+        TaskScope scope = router.module(partOf).scope(partOf, businessKey);
+        Set<UUID> excluded = router.excluded(definition, element, assignment.form(), businessKey, scope);
+        TaskRouter.Route route = router.route(partOf, businessKey, element, null, assignment, scope, excluded);
         List<String> members = router.holders(route.audience()).stream()
                 .map(UUID::toString)
                 .sorted()

@@ -18,6 +18,7 @@ import org.hito.platform.Cursor;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
 import org.hito.platform.RequestCache;
+import org.hito.workflow.region.TaskAssignment;
 import org.hito.workflow.task.TaskCaptions.TaskCaption;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -179,6 +180,18 @@ public class MyTasks {
                 table.openOf(businessKey, null).stream().map(TaskRow::id).toList();
         Set<String> mine = doable(open);
         return open.stream().filter(mine::contains).map(this::view).toList();
+    }
+
+    /** The business keys of the chamber's own processes in which the current user has an open task. */
+    public List<String> ownProcessKeys() {
+        List<TaskRow> open = table.routed().stream()
+                .filter(it -> TaskAssignment.isOwn(it.partOf()))
+                .toList();
+        Set<String> mine = doable(open.stream().map(TaskRow::id).toList());
+        return open.stream()
+                .filter(it -> mine.contains(it.id()))
+                .map(TaskRow::businessKey)
+                .toList();
     }
 
     /** Whether the acting person may complete tasks in this initiative now: holders of tasks may upload to it. */

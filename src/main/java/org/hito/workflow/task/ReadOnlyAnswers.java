@@ -6,6 +6,7 @@ import org.hito.form.FormField;
 import org.hito.form.FormOption;
 import org.hito.form.FormSchema;
 import org.hito.workflow.engine.DeployedForms;
+import org.hito.workflow.engine.FormRoles;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -17,10 +18,12 @@ class ReadOnlyAnswers {
 
     private final FormEntries entries;
     private final DeployedForms forms;
+    private final FormRoles roles;
 
-    ReadOnlyAnswers(FormEntries entries, DeployedForms forms) {
+    ReadOnlyAnswers(FormEntries entries, DeployedForms forms, FormRoles roles) {
         this.entries = entries;
         this.forms = forms;
+        this.roles = roles;
     }
 
     void fill(ObjectNode initial, FormSchema schema, String businessKey) {
@@ -35,12 +38,21 @@ class ReadOnlyAnswers {
         for (FormEntry entry : entries.withoutBallots(businessKey)) {
             FormSchema source = forms.in(entry.deployment(), entry.form()).schema();
             for (FormField field : fields) {
-                source.field(field.key()).filter(it -> !it.readonly()).ifPresent(sourceField -> Optional.ofNullable(
-                                entry.data().get(field.key()))
-                        .flatMap(it -> convert(it, sourceField, field))
-                        .ifPresentOrElse(it -> initial.set(field.key(), it), () -> initial.remove(field.key())));
+                source.field(field.key())
+                        .filter(it -> !it.readonly() && sets(entry, it))
+                        .ifPresent(
+                                sourceField -> Optional.ofNullable(entry.data().get(field.key()))
+                                        .flatMap(it -> convert(it, sourceField, field))
+                                        .ifPresentOrElse(
+                                                it -> initial.set(field.key(), it), () -> initial.remove(field.key())));
             }
         }
+    }
+
+    /** A repeated field that was left empty erases nothing. */
+    private boolean sets(FormEntry entry, FormField field) {
+        return entry.data().has(field.key())
+                || !roles.of(entry.deployment(), entry.form()).repeated().containsKey(field.key());
     }
 
     /** Empty if the read-only field cannot show an answer of that type. */

@@ -3,6 +3,7 @@ package org.hito.workflow.task;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -34,6 +35,8 @@ public class StepAnswers {
     private final Documents documents;
     private final People people;
     private final MessageSource messages;
+    private final Reviews reviews;
+    private final ChangedAnswers changedAnswers;
 
     StepAnswers(
             FormEntries entries,
@@ -42,7 +45,9 @@ public class StepAnswers {
             FormTextSource texts,
             Documents documents,
             People people,
-            MessageSource messages) {
+            MessageSource messages,
+            Reviews reviews,
+            ChangedAnswers changedAnswers) {
         this.entries = entries;
         this.waived = waived;
         this.forms = forms;
@@ -50,6 +55,8 @@ public class StepAnswers {
         this.documents = documents;
         this.people = people;
         this.messages = messages;
+        this.reviews = reviews;
+        this.changedAnswers = changedAnswers;
     }
 
     /** What those who decide on a record read: the chamber's own steps, and then the waived ones. */
@@ -58,21 +65,40 @@ public class StepAnswers {
                 .toList();
     }
 
-    /** The latest answers to the chamber's own steps among these entries. */
+    /** The latest answers to the chamber's own steps among all entries of a record. */
     public List<DoneStep> own(List<FormEntry> all) {
-        return of(FormEntry.latest(all).stream().filter(FormEntry::isOwnStep).toList());
+        return of(FormEntry.latest(all).stream().filter(FormEntry::isOwnStep).toList(), all);
     }
 
     List<DoneStep> waived(String businessKey) {
         String label = messages.getMessage("steps.waived", null, LocaleContextHolder.getLocale());
         return waived.about(businessKey).stream()
-                .map(it ->
-                        new DoneStep(it.step(), null, it.at(), List.of(FormValue.of("grounds", label, it.grounds()))))
+                .map(it -> new DoneStep(
+                        it.step(),
+                        null,
+                        it.at(),
+                        List.of(FormValue.of("grounds", label, it.grounds())),
+                        false,
+                        List.of(),
+                        null))
                 .toList();
     }
 
-    /** One step for each entry. All entries belong to one initiative. */
-    List<DoneStep> of(List<FormEntry> steps) {
+    /** The first form of a record, with the changes that later forms have made to its answers. */
+    public DoneStep currentStart(String businessKey) {
+        List<FormEntry> all = entries.about(businessKey);
+        List<FormEntry> versions = FormEntry.versions(all).get(0);
+        FormEntry start = versions.get(versions.size() - 1);
+        return of(List.of(start.with(reviews.history(all).current(start.form()).orElse(start.data()))), all)
+                .get(0);
+    }
+
+    /**
+     * One step for each entry. All entries belong to one initiative.
+     *
+     * @param all the entries of their record, with their earlier versions
+     */
+    List<DoneStep> of(List<FormEntry> steps, List<FormEntry> all) {
         UUID initiative = steps.isEmpty() ? null : steps.get(0).initiative();
         if (initiative == null) {
             return List.of();
@@ -84,19 +110,27 @@ public class StepAnswers {
         Map<UUID, PersonView> authors =
                 people.all(steps.stream().map(FormEntry::author).collect(Collectors.toSet()));
         return steps.stream()
-                .map(it -> view(it, authors.get(it.author()), files))
+                .map(it -> view(it, all, authors.get(it.author()), files))
                 .toList();
     }
 
-    private DoneStep view(FormEntry entry, @Nullable PersonView author, Map<String, FormDocument> files) {
+    private DoneStep view(
+            FormEntry entry, List<FormEntry> all, @Nullable PersonView author, Map<String, FormDocument> files) {
         Locale locale = LocaleContextHolder.getLocale();
         DeployedForms.DeployedForm form = forms.in(entry.deployment(), entry.form());
         FormSchema schema = form.schema().localised(texts.of(form, locale));
+        List<ReplacedAnswer> sinceReview = reviews.changedSince(entry, all);
+        boolean outdated = !sinceReview.isEmpty();
         return new DoneStep(
                 schema.title(),
                 author == null ? null : author.displayName(),
                 entry.at(),
-                FormValues.of(schema, entry.data(), id -> Optional.ofNullable(files.get(id)), messages, locale));
+                FormValues.of(schema, entry.data(), id -> Optional.ofNullable(files.get(id)), messages, locale),
+                outdated,
+                changedAnswers.of(
+                        Objects.requireNonNull(entry.initiative()),
+                        outdated ? sinceReview : reviews.replacementsOf(entry, all)),
+                outdated ? entry.task() : null);
     }
 
     static List<String> strings(List<FormEntry> steps) {

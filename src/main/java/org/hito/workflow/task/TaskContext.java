@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -14,6 +15,7 @@ import org.hito.initiative.document.ReadGrant;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.RequestCache;
 import org.hito.platform.Sha256;
+import org.hito.workflow.engine.FormRoles;
 import org.hito.workflow.engine.ShippedModels;
 import org.hito.workflow.region.TaskAssignment;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +37,7 @@ public class TaskContext implements ReadGrant {
      * @param author null for a waived step
      * @param values the answers with their labels
      * @param recent whether it is a step of the chamber that led to this task, such as the review that sent it back
+     * @param outdated see {@link DoneStep}, also for {@code changedSince}
      */
     public record EarlierStep(
             String form,
@@ -43,7 +46,9 @@ public class TaskContext implements ReadGrant {
             Instant at,
             List<FormValue> values,
             JsonNode data,
-            boolean recent) {
+            boolean recent,
+            boolean outdated,
+            List<ChangedAnswer> changedSince) {
 
         /** Identifies the step in a list. Several members may have answered one form. */
         public String cursor() {
@@ -57,6 +62,9 @@ public class TaskContext implements ReadGrant {
     private final StepAnswers answers;
     private final TaskForms forms;
     private final CurrentUser currentUser;
+    private final Reviews reviews;
+    private final ChangedAnswers changedAnswers;
+    private final FormRoles roles;
 
     TaskContext(
             MyTasks myTasks,
@@ -64,13 +72,19 @@ public class TaskContext implements ReadGrant {
             FormEntries entries,
             StepAnswers answers,
             TaskForms forms,
-            CurrentUser currentUser) {
+            CurrentUser currentUser,
+            Reviews reviews,
+            ChangedAnswers changedAnswers,
+            FormRoles roles) {
         this.myTasks = myTasks;
         this.table = table;
         this.entries = entries;
         this.answers = answers;
         this.forms = forms;
         this.currentUser = currentUser;
+        this.reviews = reviews;
+        this.changedAnswers = changedAnswers;
+        this.roles = roles;
     }
 
     /** Empty for other tasks, whose holders read the record itself. */
@@ -87,7 +101,7 @@ public class TaskContext implements ReadGrant {
         List<FormEntry> shown = readable(task, all).stream()
                 .filter(it -> grantsAccess(task) || isRecent(it, task, since))
                 .toList();
-        List<DoneStep> views = answers.of(shown);
+        List<DoneStep> views = answers.of(shown, all);
         List<EarlierStep> steps = new ArrayList<>();
         for (int i = 0; i < shown.size(); i++) {
             FormEntry entry = shown.get(i);
@@ -100,8 +114,36 @@ public class TaskContext implements ReadGrant {
         return steps;
     }
 
+    /** For a review, when the newest of the answers before the reviewer was given. */
+    Optional<Instant> reviewedUpTo(TaskRow task) {
+        return isReview(task) ? latest(entries(task), it -> true) : Optional.empty();
+    }
+
+    /** What has changed since the page of a review was shown with the answers up to this moment. */
+    public List<ChangedAnswer> changedSince(String taskId, Instant shown) {
+        TaskRow task = myTasks.load(taskId).row();
+        return isReview(task)
+                ? changedAnswers.of(
+                        Objects.requireNonNull(task.initiative()),
+                        reviews.changedSince(shown, entries(task), form -> true))
+                : List.of();
+    }
+
+    private boolean isReview(TaskRow task) {
+        return roles.inDefinition(task.processDefinition(), task.form()).review();
+    }
+
     private static EarlierStep step(String form, DoneStep view, JsonNode data, boolean recent) {
-        return new EarlierStep(form, view.title(), view.author(), view.at(), view.values(), data, recent);
+        return new EarlierStep(
+                form,
+                view.title(),
+                view.author(),
+                view.at(),
+                view.values(),
+                data,
+                recent,
+                view.outdated(),
+                view.changedSince());
     }
 
     /** When the task's form was last submitted. For a first time, when the step before it was. */

@@ -159,7 +159,7 @@ public class TaskForms {
     private final JsonMapper json;
     private final Map<String, FormHandler<?>> handlers;
     private final UnavailableTasks unavailable;
-    private final EarlierDecisionCleaner decisions;
+    private final RepeatedAnswers repeatedAnswers;
     private final Map<String, FormSchema> translated = new ConcurrentHashMap<>();
 
     TaskForms(
@@ -171,7 +171,7 @@ public class TaskForms {
             JsonMapper json,
             List<FormHandler<?>> handlers,
             UnavailableTasks unavailable,
-            EarlierDecisionCleaner decisions) {
+            RepeatedAnswers repeatedAnswers) {
         this.forms = forms;
         this.texts = texts;
         this.submission = submission;
@@ -180,7 +180,7 @@ public class TaskForms {
         this.json = json;
         this.handlers = handlers.stream().collect(Collectors.toMap(FormHandler::formId, Function.identity()));
         this.unavailable = unavailable;
-        this.decisions = decisions;
+        this.repeatedAnswers = repeatedAnswers;
     }
 
     /** Whether the form's effects can be reapplied with other answers. */
@@ -230,7 +230,7 @@ public class TaskForms {
                 : json.createObjectNode();
         handler.ifPresent(it -> initial.remove(it.decidedAnew()));
         if (handler.isEmpty()) {
-            decisions.clear(initial, form.schema(), row);
+            repeatedAnswers.prefill(initial, form, row);
             readOnlyAnswers.fill(initial, form.schema(), row.businessKey());
         }
         Known known = known(task, form.schema(), title);
@@ -254,7 +254,11 @@ public class TaskForms {
     /** Validates and returns the complete answers. Throws with all errors. */
     public FormSubmission.Accepted accept(TaskRow row, PreparedForm preparedForm, ObjectNode data) {
         return submission.accept(
-                preparedForm.schema(), data, preparedForm.initial(), row.initiative(), answers -> handler(row.form())
+                preparedForm.schema(),
+                repeatedAnswers.complete(data, preparedForm),
+                preparedForm.initial(),
+                row.initiative(),
+                answers -> handler(row.form())
                         .map(it -> it.between(row.facts(), answers))
                         .orElse(List.of()));
     }

@@ -57,7 +57,8 @@ public class TaskNames {
             return null;
         }
         TaskAssignment assignment = assignments.of(row.processDefinition(), row.element(), row.form());
-        String kind = TaskAssignment.ROLES.containsAll(assignment.groups()) ? "role" : "group";
+        String role = assignment.isForRequester() ? "requester" : "role";
+        String kind = TaskAssignment.ROLES.containsAll(assignment.groups()) ? role : "group";
         return messages.getMessage(
                 "task-routing.fallback." + (assignment.person().isEmpty() ? kind : "person"),
                 new Object[] {String.join(", ", assignment.candidates())},

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.hito.identity.PeopleRegister;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.RequestCache;
@@ -183,5 +184,18 @@ public class TaskOperations {
     public List<TaskRow> openTo(String role, UUID initiative) {
         Audience.PersonKeys whoever = Audience.PersonKeys.toOne(NOBODY, Audience.key(role, initiative));
         return table.page(whoever, MyTasks.Scope.AVAILABLE, initiative, null, null, MOST);
+    }
+
+    /** By task: its assignee, or else the people whom its audience names one by one, as in a request. Roles are not resolved. */
+    @Transactional(propagation = Propagation.SUPPORTS)
+    public Map<String, Set<UUID>> namedHolders(List<TaskRow> tasks) {
+        Map<String, List<String>> audiences =
+                table.audiences(tasks.stream().map(TaskRow::id).toList());
+        return tasks.stream()
+                .collect(Collectors.toMap(
+                        TaskRow::id,
+                        it -> it.assignee() == null
+                                ? Audience.named(audiences.getOrDefault(it.id(), List.of()))
+                                : Set.of(it.assignee())));
     }
 }

@@ -29,6 +29,7 @@ public class TaskPage {
      * @param elsewhere a page of another module that is better for doing the task, or null
      * @param guest whether the user holds a step that the chamber has assigned, without being in the initiative's team
      * @param obstacle why it cannot be completed yet, or null
+     * @param reviewedUpTo for a review, the time of the newest answers that the page shows; otherwise null
      */
     public record TaskDetails(
             TaskView task,
@@ -43,7 +44,8 @@ public class TaskPage {
             boolean guest,
             List<TaskContext.EarlierStep> earlier,
             List<String> warnings,
-            @Nullable String obstacle) {}
+            @Nullable String obstacle,
+            @Nullable Instant reviewedUpTo) {}
 
     /** The task's state for the current user, who can work on it if it is FREE or MINE. */
     public enum State {
@@ -141,7 +143,8 @@ public class TaskPage {
                 visible.stream()
                         .flatMap(it -> it.obstacle(row.facts()).stream())
                         .findFirst()
-                        .orElse(null));
+                        .orElse(null),
+                context.reviewedUpTo(row).orElse(null));
     }
 
     private List<Models.Next> next(TaskRow row) {

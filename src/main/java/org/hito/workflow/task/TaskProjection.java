@@ -84,8 +84,9 @@ public class TaskProjection implements TaskWatcher {
         TaskScope scope = router.module(partOf).scope(partOf, businessKey);
         TaskAssignment assignment = assignments.of(task.getProcessDefinitionId(), element, form);
         Optional<UUID> member = MemberStepPlugin.member(execution);
+        Set<UUID> excluded = router.excluded(task.getProcessDefinitionId(), element, form, businessKey, scope);
         Route route = member.flatMap(router::toPerson)
-                .orElseGet(() -> router.route(partOf, businessKey, element, seat, assignment, scope));
+                .orElseGet(() -> router.route(partOf, businessKey, element, seat, assignment, scope, excluded));
         Integer term = term(process, assignment);
         Instant now = clock.instant();
         TaskRow row = new TaskRow(
@@ -149,10 +150,12 @@ public class TaskProjection implements TaskWatcher {
         String form = form(task);
         TaskScope scope = router.scope(before);
         TaskAssignment assignment = assignments.of(task.getProcessDefinitionId(), element, form);
+        Set<UUID> excluded = router.excluded(task.getProcessDefinitionId(), element, form, before.businessKey(), scope);
         Route route = table.reassignedTo(before.id())
+                .filter(it -> !excluded.contains(it))
                 .flatMap(router::toPerson)
-                .orElseGet(() ->
-                        router.route(before.partOf(), before.businessKey(), element, before.seat(), assignment, scope));
+                .orElseGet(() -> router.route(
+                        before.partOf(), before.businessKey(), element, before.seat(), assignment, scope, excluded));
         Integer term = term(process, assignment);
         Instant due = Objects.equals(term, before.workingDays()) ? before.due() : due(term, before.created(), scope);
         TaskRow row = new TaskRow(

@@ -56,9 +56,11 @@ public class TaskRepairs {
         }
     }
 
-    /** Nobody reviews their own request. */
+    /** Nobody reviews a request that they wrote, or does two steps that need different people. */
     public boolean mayHold(TaskRow task, UUID person) {
-        return !person.equals(router.scope(task).requester());
+        return !router.excluded(
+                        task.processDefinition(), task.element(), task.form(), task.businessKey(), router.scope(task))
+                .contains(person);
     }
 
     /** The person keeps the task through changes of groups and migrations, for as long as their account is open. */

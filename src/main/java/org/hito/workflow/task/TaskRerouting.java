@@ -8,10 +8,11 @@ import org.hito.initiative.TeamChanged;
 import org.hito.platform.scheduling.OnTheHour;
 import org.hito.workflow.assignment.TaskGroups;
 import org.hito.workflow.engine.TaskAssignments;
+import org.hito.workflow.region.TaskAssignment;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
-/** Recalculates who may do open tasks after a user group, an initiative's team or a user account has changed. */
+/** Recalculates who may do open tasks after a user group, an initiative's team, a user account or the answers beside them have changed. */
 @Component
 class TaskRerouting {
 
@@ -31,6 +32,17 @@ class TaskRerouting {
                 .of(task.processDefinition(), task.element(), task.form())
                 .groups()
                 .contains(group.key()));
+    }
+
+    /** Whoever has corrected a request, or has done one of two steps for different people, loses the tasks beside it. */
+    @EventListener
+    void on(TaskSubmitted event) {
+        TaskRow done = event.task();
+        if (TaskAssignment.isOwn(done.process()) || assignments.separatesPeople(done.processDefinition())) {
+            table.openOf(done.businessKey(), null).stream()
+                    .filter(it -> it.partOf().equals(done.partOf()))
+                    .forEach(it -> projection.refresh(it.id()));
+        }
     }
 
     @EventListener(PersonAdded.class)

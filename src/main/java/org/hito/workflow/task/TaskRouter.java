@@ -3,6 +3,7 @@ package org.hito.workflow.task;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,6 +19,8 @@ import org.hito.initiative.Initiatives;
 import org.hito.initiative.Team;
 import org.hito.initiative.TeamRole;
 import org.hito.workflow.assignment.Assignees;
+import org.hito.workflow.engine.FormRoles;
+import org.hito.workflow.engine.TaskAssignments;
 import org.hito.workflow.region.RequestModel;
 import org.hito.workflow.region.TaskAssignment;
 import org.hito.workflow.task.TaskRow.Routing;
@@ -45,6 +48,9 @@ class TaskRouter {
     private final Initiatives initiatives;
     private final People people;
     private final Team team;
+    private final TaskAssignments assignments;
+    private final FormEntries entries;
+    private final FormRoles roles;
 
     TaskRouter(
             List<TaskScopes> scopes,
@@ -52,7 +58,10 @@ class TaskRouter {
             AudienceMembers members,
             Initiatives initiatives,
             People people,
-            Team team) {
+            Team team,
+            TaskAssignments assignments,
+            FormEntries entries,
+            FormRoles roles) {
         scopes.forEach(it -> it.processes().forEach(process -> modules.put(process, it)));
         this.ownProcesses = new CustomProcessTaskScopes(scopes);
         this.assignees = assignees;
@@ -60,6 +69,9 @@ class TaskRouter {
         this.initiatives = initiatives;
         this.people = people;
         this.team = team;
+        this.assignments = assignments;
+        this.entries = entries;
+        this.roles = roles;
     }
 
     TaskScopes module(String process) {
@@ -79,25 +91,41 @@ class TaskRouter {
         return module(task.partOf()).scope(task.partOf(), task.businessKey());
     }
 
+    /** Those who may not do a step: the writers of a request, and whoever last did a step that must be done by different people. */
+    Set<UUID> excluded(String definition, String element, String form, String businessKey, TaskScope scope) {
+        Set<UUID> excluded = new HashSet<>();
+        UUID requester = scope.requester();
+        if (requester != null && !assignments.of(definition, element, form).isForRequester()) {
+            // A step with the requester's form is a correction, which its holder may make again.
+            excluded.addAll(roles.inDefinition(definition, form).ofRequester() ? Set.of(requester) : scope.writers());
+        }
+        assignments
+                .differentFrom(definition, element, form)
+                .forEach((other, otherForm) -> excluded.addAll(entries.lastAuthors(businessKey, other, otherForm)));
+        return excluded;
+    }
+
     /** Empty if the person's account is closed. */
     Optional<Route> toPerson(UUID person) {
         List<String> keys = named(Stream.of(person)).toList();
         return holders(keys).isEmpty() ? Optional.empty() : Optional.of(new Route(Routing.CUSTOM, keys));
     }
 
+    /** @param excluded see {@link #excluded} */
     Route route(
             String process,
             String businessKey,
             String element,
             @Nullable UUID seat,
             TaskAssignment assignment,
-            TaskScope scope) {
+            TaskScope scope,
+            Set<UUID> excluded) {
         List<String> instead = module(process).audienceOverride(process, businessKey, element);
         if (!instead.isEmpty()) {
             return new Route(Routing.STANDARD, instead);
         }
-        if (scope.requester() != null) {
-            return inRequest(assignment, scope, scope.requester());
+        if (scope.requester() != null || !excluded.isEmpty()) {
+            return without(excluded, assignment, scope);
         }
         boolean standard =
                 assignment.includesDirector() && scope.holders().keySet().containsAll(assignment.groups());
@@ -133,32 +161,30 @@ class TaskRouter {
     }
 
     /**
-     * Names the holders one by one, so that the requester is left out of every step but their own. A step that nobody
-     * else holds goes to the director, the chair or the rest of the team, in this order.
+     * Names the holders one by one, so that some can be left out. A step that nobody else holds goes to the director, the chair or the
+     * rest of the team, in this order. If all of them are excluded, it waits.
      */
-    private Route inRequest(TaskAssignment assignment, TaskScope scope, UUID requester) {
-        List<String> drawn =
-                assignment.person().isEmpty() && assignment.groups().contains(RequestModel.REQUESTER)
-                        ? named(holders(drawn(assignment, scope)).stream()).toList()
-                        : others(drawn(assignment, scope), requester);
+    private Route without(Set<UUID> excluded, TaskAssignment assignment, TaskScope scope) {
+        List<String> drawn = others(drawn(assignment, scope), excluded);
         if (!drawn.isEmpty()) {
             return new Route(Routing.CUSTOM, drawn);
         }
-        List<String> director = others(fallback(scope).audience(), requester);
+        List<String> director = others(fallback(scope).audience(), excluded);
         if (!director.isEmpty()) {
             return new Route(Routing.FALLBACK, director);
         }
         return new Route(
                 Routing.CUSTOM,
                 Stream.of(List.of("chair"), List.of("professional", "secretary"))
-                        .map(roles -> others(keys(roles, scope), requester))
+                        .map(names -> others(keys(names, scope), excluded))
                         .filter(it -> !it.isEmpty())
                         .findFirst()
                         .orElseGet(() -> named(Stream.of(NOBODY)).toList()));
     }
 
-    private List<String> others(List<String> keys, UUID requester) {
-        return named(holders(keys).stream().filter(it -> !it.equals(requester))).toList();
+    private List<String> others(List<String> keys, Set<UUID> excluded) {
+        return named(holders(keys).stream().filter(it -> !excluded.contains(it)))
+                .toList();
     }
 
     /** Unknown names are left out. A group is expanded to its members, so that reading a task list needs no further query. */

@@ -3,6 +3,7 @@ package org.hito.workflow.task;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  *     current holder
  * @param requester who started the process, if it is a chamber-defined request; otherwise null. This person gets only
  *     the tasks that are assigned to the requester
+ * @param writers everybody who started or corrected a request. They approve no step of it
  */
 public record TaskScope(
         @Nullable UUID initiative,
@@ -24,7 +26,8 @@ public record TaskScope(
         @Nullable Instant due,
         Map<String, UUID> holders,
         Map<UUID, List<UUID>> sitting,
-        @Nullable UUID requester) {
+        @Nullable UUID requester,
+        Set<UUID> writers) {
 
     public TaskScope(
             @Nullable UUID initiative,
@@ -32,7 +35,7 @@ public record TaskScope(
             @Nullable Instant due,
             Map<String, UUID> holders,
             Map<UUID, List<UUID>> sitting) {
-        this(initiative, project, due, holders, sitting, null);
+        this(initiative, project, due, holders, sitting, null, Set.of());
     }
 
     public TaskScope(

@@ -1,5 +1,6 @@
 package org.hito.workflow.task;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -21,6 +22,11 @@ public interface TaskScopes {
     /** The process whose due date and dossier a new task shares. For a step between two phases, it is one of the phases. */
     default String partOf(String process, String businessKey) {
         return process;
+    }
+
+    /** When the stages of a record were approved, if it has several. A review covers only the answers of its own stage. */
+    default List<Instant> approvals(String businessKey) {
+        return List.of();
     }
 
     /**

@@ -87,7 +87,7 @@ public class Colleagues {
     }
 
     /** Notifies those of the people who belong to the team, except the current user. */
-    void send(String event, UUID initiative, Collection<UUID> to, String title, String path) {
+    public void send(String event, UUID initiative, Collection<UUID> to, String title, String path) {
         UUID sender = currentUser.get().person();
         String senderName = Optional.ofNullable(sender)
                 .flatMap(people::find)
@@ -115,6 +115,6 @@ public class Colleagues {
                         "path",
                         path),
                 initiative);
-        events.publishEvent(new ColleaguesAddressed(event, initiative, recipients, senderName, title, path));
+        events.publishEvent(new ColleaguesAddressed(event, initiative, recipients, senderName, title, path, ""));
     }
 }

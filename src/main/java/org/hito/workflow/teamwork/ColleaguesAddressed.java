@@ -5,9 +5,10 @@ import java.util.UUID;
 
 /**
  * Published when members of an initiative's team are to be notified: they were assigned a to-do, a to-do that they
- * created was completed, a comment mentions them, or someone joined or left the team.
+ * created was completed, a comment mentions them, someone joined or left the team, or their request has changed or ended.
  *
  * @param event the name in the message keys {@code notice.<event>} and {@code notification.<event>.*}
+ * @param asked what a request asks for; otherwise empty
  */
 public record ColleaguesAddressed(
-        String event, UUID initiative, Set<UUID> recipients, String sender, String title, String path) {}
+        String event, UUID initiative, Set<UUID> recipients, String sender, String title, String path, String asked) {}

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.command.Commands;
 import org.hito.command.Target;
+import org.hito.council.item.ItemDocument;
 import org.hito.council.minutes.MinutesScene.Council;
 import org.hito.council.round.CastBallot;
 import org.hito.council.round.CastBallot.BallotContent;
@@ -91,7 +92,11 @@ class MinutesOfSessionTest {
                 administrator(),
                 () -> councils.giveSubstitute(council.seats().get(3), substitute, LocalDate.of(2027, 3, 1), null));
         Round first = scene.ask(council, "Movilizar la moda");
-        Round second = scene.ask(council, "Mapa del cluster");
+        Round second = scene.ask(
+                council,
+                "Mapa del cluster",
+                "¿Se aprueba el viaje?\nLo que se pide:\n• Destino: Milán\n• Valor: 25.000.000\nPasos:\n• Revisión",
+                List.of(new ItemDocument("Solicitud", "/requests/" + UUID.randomUUID() + "/papers/1", "0".repeat(64))));
         Round third = scene.ask(council, "Plan de acción");
         session = community.as(
                 council.chair(),
@@ -178,6 +183,7 @@ class MinutesOfSessionTest {
                 .contains("member5 Entidad 6 Virtual, hasta las 16:02")
                 .contains("Ausentes member6 (Entidad 7)")
                 .contains("1. Movilizar la moda 2. Mapa del cluster 3. Plan de acción")
+                .contains("¿Se aprueba el viaje? Destino: Milán. Valor: 25.000.000»")
                 .contains("Devuelto para ajustes con cuatro votos por la devolución.")
                 .contains(
                         "member2 (Entidad 3) declaró un impedimento y no participó en la decisión. Razones: «Somos proveedores».")

@@ -11,6 +11,7 @@ import org.hito.command.Commands;
 import org.hito.command.Target;
 import org.hito.council.body.BodyKind;
 import org.hito.council.body.Position;
+import org.hito.council.item.ItemDocument;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.Question;
 import org.hito.council.round.CastBallot;
@@ -123,6 +124,10 @@ public class MinutesScene {
 
     /** The director of a new initiative submits a milestone to the council. */
     Round ask(Council council, String title) {
+        return ask(council, title, "Se pide aprobar «" + title + "».\nParticipan 24 empresas.", List.of());
+    }
+
+    Round ask(Council council, String title, String text, List<ItemDocument> papers) {
         LocalDate planned = LocalDate.of(2030, 1, 31);
         UUID item = community.as(
                 council.director,
@@ -149,8 +154,8 @@ public class MinutesScene {
                             Phase.MOBILISATION,
                             1,
                             title,
-                            "Se pide aprobar «" + title + "».\nParticipan 24 empresas.",
-                            List.of(),
+                            text,
+                            papers,
                             List.of("Entidad 3"),
                             council.director));
                     processes.start(

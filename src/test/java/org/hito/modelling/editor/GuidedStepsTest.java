@@ -192,7 +192,7 @@ class GuidedStepsTest {
                         "Gateway_DecisionOnReview > Gateway_AfterReview if reviewDecision == 'APPROVE'",
                         "Gateway_DecisionOnReview > EndEvent_DeniedInReview if reviewDecision == 'DENY'",
                         "Gateway_DecisionOnReview > UserTask_CorrectReview",
-                        "UserTask_CorrectReview > UserTask_Review",
+                        "UserTask_CorrectReview > Gateway_NeedsReview",
                         "Gateway_NeedsVote > CallActivity_Vote if amount > 8000000",
                         "Gateway_DecisionOnVote > Gateway_AfterVote if councilApproved");
     }

@@ -51,7 +51,7 @@ class SubprocessMigrationIT extends MigrationTestBase {
         migrate(stage, "CATCH_UP");
 
         assertThat(taskPage(stage, "submit-milestone"))
-                .contains("deben completarse las tareas que abrió la migración", "Guardar borrador")
+                .contains("hay que completar estas tareas", "Guardar borrador")
                 .doesNotContain("Completar la tarea");
         complete(stage, "one");
         assertThat(taskPage(stage, "submit-milestone")).contains("Completar la tarea");

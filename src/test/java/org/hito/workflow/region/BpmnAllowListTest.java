@@ -94,9 +94,17 @@ class BpmnAllowListTest {
 
     @Test
     void a_harmless_extra_is_one_warning() {
-        for (String model : List.of(withMapping("texto"), MODEL.replace(TASK, TASK + " camunda:priority='5'"))) {
+        for (String model : List.of(withMapping("texto"), MODEL.replace(TASK, TASK + " camunda:formKey='old'"))) {
             assertThat(faults(model)).extracting(ModelFault::warning).containsExactly(true);
         }
+    }
+
+    @Test
+    void settingsForCamundasOwnToolsAreIgnored() {
+        String settings =
+                " camunda:priority='${rank}' camunda:followUpDate='soon' camunda:asyncAfter='true' camunda:exclusive='false'";
+
+        assertThat(faults(MODEL.replace(TASK, TASK + settings))).isEmpty();
     }
 
     @Test

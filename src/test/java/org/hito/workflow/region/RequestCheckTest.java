@@ -11,7 +11,9 @@ import org.camunda.bpm.model.bpmn.instance.EndEvent;
 import org.camunda.bpm.model.bpmn.instance.ExclusiveGateway;
 import org.camunda.bpm.model.bpmn.instance.ParallelGateway;
 import org.camunda.bpm.model.bpmn.instance.ServiceTask;
+import org.camunda.bpm.model.bpmn.instance.TerminateEventDefinition;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
+import org.hito.testing.DrawnRequest;
 import org.hito.workflow.engine.ShippedModels;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -50,7 +52,7 @@ class RequestCheckTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "chair", "director,requester"})
+    @ValueSource(strings = {"chair", "director,requester"})
     void only_team_roles_and_groups_start_a_request(String starters) {
         request.process().setCamundaCandidateStarterGroups(starters);
 
@@ -61,6 +63,7 @@ class RequestCheckTest {
     void a_request_needs_a_start_form_and_named_outcomes() {
         request.node("Start").removeAttributeNs(BpmnModelConstants.CAMUNDA_NS, "formRef");
         request.node("End").setName(" ");
+        request.connect(request.node("Start"), request.add(EndEvent.class));
 
         assertThat(errors()).containsExactlyInAnyOrder("request-form", "request-outcome");
     }
@@ -97,6 +100,44 @@ class RequestCheckTest {
         request.insert(request.connect(split, request.add(EndEvent.class)), request.step("review"));
 
         assertThat(errors()).containsOnly("request-outcomes");
+    }
+
+    @Test
+    void parallelReviewsMayShareAnOutcomeOrTerminateTheRequest() {
+        DrawnRequest drawn = new DrawnRequest("buy")
+                .parallel("Split")
+                .review("Legal", "secretary")
+                .review("Boss", "director")
+                .end("Yes1")
+                .end("Yes2")
+                .terminate("No")
+                .flows("Start > Split", "Split > Legal", "Split > Boss", "Legal? > No", "Boss? > No")
+                .flows("Legal? > Yes1 : legal == 'APPROVE'", "Boss? > Yes2 : boss == 'APPROVE'");
+
+        assertThat(new RegionModels(ShippedModels.files(), drawn.files()).faults())
+                .isEmpty();
+    }
+
+    @Test
+    void differentFromMustNameAnotherStep() {
+        DrawnRequest drawn = new DrawnRequest("buy")
+                .task("Sign", "director", DrawnRequest.AMOUNT)
+                .property("Sign", "differentFrom", "Nothing")
+                .end("Yes")
+                .flows("Start > Sign", "Sign > Yes");
+
+        assertThat(new RegionModels(ShippedModels.files(), drawn.files()).faults())
+                .extracting(ModelFault::key)
+                .containsExactly("different-from");
+    }
+
+    @Test
+    void aPhaseCannotBeTerminated() {
+        Redrawing phase = new Redrawing("creation/phase-strategy");
+        phase.node("EndEvent_PhaseSubmitted")
+                .addChildElement(phase.process().getModelInstance().newInstance(TerminateEventDefinition.class));
+
+        assertThat(phase.faults()).extracting(ModelFault::key).contains("terminate");
     }
 
     @Test

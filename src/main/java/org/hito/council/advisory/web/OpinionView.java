@@ -11,6 +11,7 @@ import org.hito.council.item.ItemDocument;
 import org.hito.council.round.web.RoundView;
 import org.hito.initiative.Phase;
 import org.hito.platform.AsOfTime;
+import org.hito.workflow.task.ChangedAnswer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param status OPEN or CLOSED
  * @param missing the names of the advisers who did not answer, once it is closed
+ * @param outdated whether the answers in {@code changedSince} have changed since the advisers were asked. Only the team and auditors
+ *     get their values
  * @param may what the user may do now: close it, or give an opinion through their task
  */
 public record OpinionView(
@@ -37,6 +40,8 @@ public record OpinionView(
         int asked,
         List<AdviserView> advisers,
         List<String> missing,
+        boolean outdated,
+        List<ChangedAnswer> changedSince,
         List<String> may) {
 
     /** @param opinion null while none is given */

@@ -15,6 +15,7 @@ import org.hito.council.advisory.Consultations;
 import org.hito.council.advisory.GiveOpinion;
 import org.hito.council.advisory.OpinionContext;
 import org.hito.council.advisory.OpinionRequest;
+import org.hito.council.advisory.OutdatedOpinions;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
 import org.hito.council.round.web.RoundView;
@@ -24,6 +25,7 @@ import org.hito.initiative.Initiatives;
 import org.hito.platform.AsOfTime;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.PageOf;
+import org.hito.workflow.task.ChangedAnswer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -38,6 +40,7 @@ public class OpinionViews implements ApiView<OpinionContext, OpinionView> {
     private final CommunityCalendar calendar;
     private final GiveOpinion give;
     private final Commands commands;
+    private final OutdatedOpinions outdated;
 
     OpinionViews(
             Consultations consultations,
@@ -46,7 +49,8 @@ public class OpinionViews implements ApiView<OpinionContext, OpinionView> {
             People people,
             CommunityCalendar calendar,
             GiveOpinion give,
-            Commands commands) {
+            Commands commands,
+            OutdatedOpinions outdated) {
         this.consultations = consultations;
         this.bodies = bodies;
         this.initiatives = initiatives;
@@ -54,6 +58,7 @@ public class OpinionViews implements ApiView<OpinionContext, OpinionView> {
         this.calendar = calendar;
         this.give = give;
         this.commands = commands;
+        this.outdated = outdated;
     }
 
     OpinionView of(UUID id) {
@@ -86,6 +91,7 @@ public class OpinionViews implements ApiView<OpinionContext, OpinionView> {
                 .map(Adviser::person)
                 .collect(Collectors.toSet()));
         Map<UUID, Integer> heads = consultations.adviserCounts(requests);
+        Map<UUID, List<ChangedAnswer>> changes = outdated.visibleChanges(requests);
         return requests.stream()
                 .map(it -> view(
                         it,
@@ -99,6 +105,7 @@ public class OpinionViews implements ApiView<OpinionContext, OpinionView> {
                         new RoundView.Named(it.initiative(), Objects.requireNonNull(about.get(it.initiative()))),
                         heads.getOrDefault(it.id(), 0),
                         known,
+                        changes.getOrDefault(it.id(), List.of()),
                         may(it, reader)))
                 .toList();
     }
@@ -109,6 +116,7 @@ public class OpinionViews implements ApiView<OpinionContext, OpinionView> {
             RoundView.Named initiative,
             int asked,
             Map<UUID, PersonView> known,
+            List<ChangedAnswer> changes,
             List<String> may) {
         OpinionRequest.End end = request.end();
         return new OpinionView(
@@ -134,6 +142,8 @@ public class OpinionViews implements ApiView<OpinionContext, OpinionView> {
                         : request.missing().stream()
                                 .map(it -> name(known.get(it.person())) + " (" + it.institution() + ")")
                                 .toList(),
+                !changes.isEmpty(),
+                changes,
                 may);
     }
 

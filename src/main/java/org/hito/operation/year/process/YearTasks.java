@@ -1,5 +1,6 @@
 package org.hito.operation.year.process;
 
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
@@ -10,6 +11,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hito.initiative.TeamRole;
 import org.hito.operation.year.OperatingYear;
 import org.hito.operation.year.OperatingYearRepository;
@@ -59,6 +61,14 @@ class YearTasks implements TaskScopes, TaskSubjects {
         Map<String, UUID> holders = Arrays.stream(TeamRole.values())
                 .collect(Collectors.toMap(TeamRole::modelName, role -> operatingYear.initiative()));
         return new TaskScope(operatingYear.initiative(), null, days.due(operatingYear), holders);
+    }
+
+    @Override
+    public List<Instant> approvals(String businessKey) {
+        return Stream.ofNullable(operatingYearRepository
+                        .get(UUID.fromString(businessKey))
+                        .approvedAt())
+                .toList();
     }
 
     @Override

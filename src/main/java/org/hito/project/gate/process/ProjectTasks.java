@@ -11,9 +11,12 @@ import java.util.UUID;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.WorkingDays;
+import org.hito.project.assessment.GateDecision;
+import org.hito.project.assessment.GateDecisions;
 import org.hito.project.register.Deliverable;
 import org.hito.project.register.Gate;
 import org.hito.project.register.GateDeciders;
+import org.hito.project.register.GateOutcome;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectModels;
 import org.hito.project.register.ProjectStatus;
@@ -38,13 +41,21 @@ class ProjectTasks implements TaskScopes {
     private final CommunityCalendar calendar;
     private final WorkingDays days;
     private final Clock clock;
+    private final GateDecisions decisions;
 
-    ProjectTasks(Projects projects, GateDeciders deciders, CommunityCalendar calendar, WorkingDays days, Clock clock) {
+    ProjectTasks(
+            Projects projects,
+            GateDeciders deciders,
+            CommunityCalendar calendar,
+            WorkingDays days,
+            Clock clock,
+            GateDecisions decisions) {
         this.projects = projects;
         this.deciders = deciders;
         this.calendar = calendar;
         this.days = days;
         this.clock = clock;
+        this.decisions = decisions;
     }
 
     @Override
@@ -61,6 +72,14 @@ class ProjectTasks implements TaskScopes {
         }
         holders.put("group", project.workingGroup() == null ? project.id() : project.workingGroup());
         return new TaskScope(project.initiative(), project.id(), due(project), holders);
+    }
+
+    @Override
+    public List<Instant> approvals(String businessKey) {
+        return decisions.of(UUID.fromString(businessKey)).stream()
+                .filter(it -> it.outcome() == GateOutcome.GO)
+                .map(GateDecision::at)
+                .toList();
     }
 
     @Override

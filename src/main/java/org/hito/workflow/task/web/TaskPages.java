@@ -1,6 +1,7 @@
 package org.hito.workflow.task.web;
 
 import jakarta.servlet.http.HttpServletResponse;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -16,12 +17,14 @@ import org.hito.form.HtmlFormDecoder;
 import org.hito.platform.ProblemException;
 import org.hito.platform.idempotency.Idempotency;
 import org.hito.workflow.engine.ModelFailure;
+import org.hito.workflow.task.ChangedAnswer;
 import org.hito.workflow.task.CompleteTask;
 import org.hito.workflow.task.HandleTask;
 import org.hito.workflow.task.MyTasks;
 import org.hito.workflow.task.NextStepFinder;
 import org.hito.workflow.task.TaskBrowserForm;
 import org.hito.workflow.task.TaskConfirmations;
+import org.hito.workflow.task.TaskContext;
 import org.hito.workflow.task.TaskForms.PreparedForm;
 import org.hito.workflow.task.TaskPage;
 import org.hito.workflow.task.TypedForm;
@@ -51,6 +54,7 @@ class TaskPages {
     private final TaskBrowserForm browser;
     private final TaskConfirmations confirmations;
     private final TransactionTemplate transaction;
+    private final TaskContext context;
 
     TaskPages(
             TaskPage taskPage,
@@ -59,7 +63,8 @@ class TaskPages {
             NextStepFinder follows,
             TaskBrowserForm browser,
             TaskConfirmations confirmations,
-            TransactionTemplate transaction) {
+            TransactionTemplate transaction,
+            TaskContext context) {
         this.taskPage = taskPage;
         this.handle = handle;
         this.complete = complete;
@@ -67,6 +72,7 @@ class TaskPages {
         this.browser = browser;
         this.confirmations = confirmations;
         this.transaction = transaction;
+        this.context = context;
     }
 
     @GetMapping("/tasks/{id}")
@@ -101,6 +107,7 @@ class TaskPages {
             @PathVariable String id,
             @RequestParam MultiValueMap<String, String> params,
             @RequestParam MultiValueMap<String, MultipartFile> files,
+            @RequestParam(name = "_reviewed", required = false) @Nullable Instant reviewed,
             HttpServletResponse response,
             Model model,
             RedirectAttributes flash,
@@ -118,6 +125,12 @@ class TaskPages {
             if ("draft".equals(typed.getFirst(HtmlFormDecoder.ACTION))) {
                 flash.addFlashAttribute("notice", "inbox.draft.saved");
                 return "redirect:/tasks/" + id;
+            }
+            List<ChangedAnswer> unseen = reviewed == null ? List.of() : context.changedSince(id, reviewed);
+            if (!unseen.isEmpty()) {
+                response.setStatus(HttpStatus.CONFLICT.value());
+                model.addAttribute("unseen", unseen);
+                return edited(model, taskDetails, preparedForm, typed, List.of(), locale);
             }
             Optional<Confirmation> question = confirmations.pending(id, subject(taskDetails), preparedForm, typed);
             if (question.isPresent()) {

@@ -1,0 +1,43 @@
+package org.hito.council.advisory;
+
+import java.util.List;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
+import org.hito.platform.Ids;
+import org.springframework.stereotype.Component;
+
+/** Loads the consultation that a command's route names. */
+@Component
+class OpinionLoader implements SubjectLoader<OpinionContext> {
+
+    private final OpinionTable table;
+    private final Consultations consultations;
+
+    OpinionLoader(OpinionTable table, Consultations consultations) {
+        this.table = table;
+        this.consultations = consultations;
+    }
+
+    @Override
+    public OpinionContext find(Target target) {
+        return context(visible(target));
+    }
+
+    @Override
+    public OpinionContext lock(Target target) {
+        return context(table.lock(visible(target).id()));
+    }
+
+    private OpinionRequest visible(Target target) {
+        return consultations.visible(Ids.of(target.text("id")));
+    }
+
+    private OpinionContext context(OpinionRequest request) {
+        return new OpinionContext(request, consultations.viewer(List.of(request)));
+    }
+
+    @Override
+    public String page(OpinionContext context) {
+        return "/opinions/" + context.request().id();
+    }
+}

@@ -1,0 +1,90 @@
+package org.hito.modelling.editor;
+
+import java.util.List;
+import java.util.SortedMap;
+import org.hito.command.ButtonCommand;
+import org.hito.command.CommandRoute;
+import org.hito.command.Redirect;
+import org.hito.identity.People;
+import org.hito.identity.Role;
+import org.hito.modelling.release.ModelRelease;
+import org.hito.modelling.release.ModelReleases;
+import org.hito.modelling.release.ReleaseStatus;
+import org.hito.platform.Permission;
+import org.hito.platform.StateConflict;
+import org.hito.workflow.region.ModelFault;
+import org.springframework.http.HttpStatus;
+
+/**
+ * Creates a draft in which corrected requests start over. Earlier releases of the editor led some of them straight back to their
+ * review, past the limits and reviews before it.
+ */
+@CommandRoute(
+        name = "draft-restarted-requests",
+        summary = "Start a draft in which the corrected requests of the active release start over",
+        page = "/model-releases/{id}/restart-requests",
+        status = HttpStatus.CREATED,
+        errors = CommandRoute.Errors.ALL,
+        notice = "model-release.restart.drafted")
+public class DraftRestartedRequests implements ButtonCommand<ModelRelease, ModelRelease> {
+
+    private final ModelReleases releases;
+    private final DraftTexts texts;
+    private final People people;
+
+    DraftRestartedRequests(ModelReleases releases, DraftTexts texts, People people) {
+        this.releases = releases;
+        this.texts = texts;
+        this.people = people;
+    }
+
+    /** The names of the active request types that the draft would correct. */
+    public List<String> flawedTypes() {
+        return flawed(releases.active()).stream().map(texts::title).toList();
+    }
+
+    private List<DraftFile> flawed(ModelRelease release) {
+        SortedMap<String, byte[]> own = releases.ownFiles(release.id());
+        return releases.problems(release).stream()
+                .filter(ModelFault::isBypass)
+                .map(ModelFault::file)
+                .distinct()
+                .map(it -> new DraftFile(it, own))
+                .filter(it -> !RequestRestart.shortcuts(texts.graph(it)).isEmpty())
+                .toList();
+    }
+
+    @Override
+    public Permission permission(ModelRelease release) {
+        return people.permission(Role.ADMINISTRATOR);
+    }
+
+    @Override
+    public Permission precondition(ModelRelease release) {
+        return Permission.granted()
+                .unless(
+                        release.status() != ReleaseStatus.ACTIVE
+                                || flawed(release).isEmpty(),
+                        () -> new StateConflict("problem.model-release-nothing-to-restart"));
+    }
+
+    @Override
+    public ModelRelease execute(ModelRelease release) {
+        SortedMap<String, byte[]> files = releases.ownFiles(release.id());
+        for (DraftFile flawed : flawed(release)) {
+            DraftFile file = new DraftFile(flawed.name(), files);
+            files = texts.withGraph(file, texts.graph(file)).own();
+        }
+        return releases.draft(texts.message("restart.description"), release.id(), files);
+    }
+
+    @Override
+    public Redirect redirect(ModelRelease release, ModelRelease draft, Redirect standard) {
+        return standard.to(draft.path());
+    }
+
+    @Override
+    public String location(ModelRelease draft) {
+        return "/api" + draft.path();
+    }
+}

@@ -1,0 +1,30 @@
+package org.hito.modelling.release;
+
+import java.util.List;
+import org.hito.workflow.region.ModelFault;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+/** Lists the paths around an approval that the check finds in a release, for its pages and its vote. The caller checks access. */
+@Component("bypasses")
+public class Bypasses {
+
+    /**
+     * @param step the id of the step after which the answers can be different
+     * @param path the ids of the nodes and flows of the path
+     */
+    public record Bypass(String file, String step, String message, List<String> path) {}
+
+    private final ModelReleases releases;
+
+    Bypasses(ModelReleases releases) {
+        this.releases = releases;
+    }
+
+    public List<Bypass> of(ModelRelease release) {
+        return releases.problems(release).stream()
+                .filter(ModelFault::isBypass)
+                .map(it -> new Bypass(it.file(), it.element(), it.message(LocaleContextHolder.getLocale()), it.path()))
+                .toList();
+    }
+}

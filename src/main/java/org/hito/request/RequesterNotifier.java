@@ -1,0 +1,80 @@
+package org.hito.request;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.hito.initiative.Team;
+import org.hito.workflow.task.ChangedAnswer;
+import org.hito.workflow.task.ChangedAnswers;
+import org.hito.workflow.task.InAppNotifications;
+import org.hito.workflow.task.ReplacedAnswer;
+import org.hito.workflow.task.StepAnswers;
+import org.hito.workflow.teamwork.Colleagues;
+import org.hito.workflow.teamwork.ColleaguesAddressed;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.stereotype.Component;
+
+/** Tells the requester, while in the team, that somebody has changed the request, and how it has ended. */
+@Component
+class RequesterNotifier {
+
+    private final Team team;
+    private final Colleagues colleagues;
+    private final StepAnswers answers;
+    private final ChangedAnswers changedAnswers;
+    private final InAppNotifications inAppNotifications;
+    private final ApplicationEventPublisher events;
+
+    RequesterNotifier(
+            Team team,
+            Colleagues colleagues,
+            StepAnswers answers,
+            ChangedAnswers changedAnswers,
+            InAppNotifications inAppNotifications,
+            ApplicationEventPublisher events) {
+        this.team = team;
+        this.colleagues = colleagues;
+        this.answers = answers;
+        this.changedAnswers = changedAnswers;
+        this.inAppNotifications = inAppNotifications;
+        this.events = events;
+    }
+
+    void changed(Request request, List<ReplacedAnswer> replaced) {
+        if (!replaced.isEmpty()) {
+            String changes = changedAnswers.of(request.initiative(), replaced).stream()
+                    .map(ChangedAnswer::line)
+                    .map(RequestSummaryLines::oneLine)
+                    .collect(Collectors.joining("; "));
+            colleagues.send(
+                    "request.changed",
+                    request.initiative(),
+                    List.of(request.requester()),
+                    request.reference() + " · " + changes,
+                    request.path());
+        }
+    }
+
+    /** The mail also lists the answers to which the outcome applies. */
+    void ended(Request request, String outcome) {
+        if (!team.has(request.initiative(), request.requester())) {
+            return;
+        }
+        inAppNotifications.put(
+                List.of(InAppNotifications.key("person", request.requester())),
+                RequestRecords.ENDED,
+                Map.of("reference", request.reference(), "outcome", outcome, "path", request.path()),
+                request.initiative());
+        List<String> asked =
+                RequestSummaryLines.of(answers.currentStart(request.id().toString()));
+        events.publishEvent(new ColleaguesAddressed(
+                RequestRecords.ENDED,
+                request.initiative(),
+                Set.of(request.requester()),
+                "",
+                outcome.isEmpty() ? request.reference() : request.reference() + " · " + outcome,
+                request.path(),
+                String.join("; ", asked)));
+    }
+}

@@ -1,0 +1,211 @@
+package org.hito.workflow.region;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.camunda.bpm.model.bpmn.instance.ExclusiveGateway;
+import org.camunda.bpm.model.bpmn.instance.FlowNode;
+import org.camunda.bpm.model.bpmn.instance.UserTask;
+import org.hito.workflow.region.FlowIndex.Flow;
+import org.hito.workflow.region.FlowIndex.Node;
+
+/**
+ * Finds paths on which a step changes answers, and the process then ends without returning to a limit or review that the earlier
+ * answers passed. A path that returns to any element before that limit or review is sound, because it runs as it did the first time.
+ */
+final class BypassCheck {
+
+    private final String file;
+    private final ProcessReviews reviews;
+    private final FlowIndex index;
+    private final ForwardOrder order;
+
+    private BypassCheck(String file, ProcessReviews reviews) {
+        this.file = file;
+        this.reviews = reviews;
+        this.index = reviews.index();
+        this.order = reviews.order();
+    }
+
+    /** At most one notice for each step. */
+    static List<ModelFault> of(String file, ProcessReviews reviews) {
+        BypassCheck check = new BypassCheck(file, reviews);
+        return reviews.steps().stream()
+                .filter(it -> it instanceof UserTask && !MemberStep.is(it))
+                .flatMap(it -> check.after(it).stream())
+                .toList();
+    }
+
+    private Optional<ModelFault> after(FlowNode editor) {
+        Map<String, String> edits = reviews.edits(editor);
+        if (edits.isEmpty()) {
+            return Optional.empty();
+        }
+        String step = editor.getId();
+        Predicate<Node> isLimit = it -> !Collections.disjoint(reads(it), edits.keySet());
+        // A reviewer may change an answer if a limit then applies to it.
+        Predicate<Node> limitsReviewer = isLimit.and(it -> reviews.isReview(step));
+        Stream<ModelFault> limits =
+                passedBefore(step).filter(isLimit).flatMap(it -> around(it, step, node -> false, "bypass-limit"));
+        Stream<ModelFault> approvals = passedBefore(step)
+                .filter(it -> isApproval(it) && !reviews.later(it.id()).containsAll(edits.values()))
+                .flatMap(it -> around(it, step, limitsReviewer, "bypass-review"));
+        return Stream.concat(limits, approvals).findFirst().or(() -> Optional.of(step)
+                .filter(reviews::isReview)
+                .flatMap(it -> path(step, endsAfter(step), isLimit.or(this::isApproval)))
+                .map(it -> notice("bypass-reviewer", index.node(step), step, it)));
+    }
+
+    private Stream<ModelFault> around(Node passed, String step, Predicate<Node> alsoSafe, String key) {
+        List<Node> same =
+                index.nodes().stream().filter(it -> isSame(it, passed)).toList();
+        Predicate<Node> returns = node -> same.stream().anyMatch(it -> order.leadsTo(node.id(), it.id()));
+        return path(step, endsAfter(step), returns.or(alsoSafe)).stream().map(escape -> {
+            List<String> whole =
+                    new ArrayList<>(path(passed.id(), Set.of(step), it -> false).orElse(List.of(passed.id(), step)));
+            whole.addAll(escape.subList(1, escape.size()));
+            return notice(key, passed, step, whole);
+        });
+    }
+
+    private ModelFault notice(String key, Node passed, String step, List<String> nodes) {
+        List<String> elements = new ArrayList<>(nodes);
+        for (int i = 1; i < nodes.size(); i++) {
+            String next = nodes.get(i);
+            index.exits(index.node(nodes.get(i - 1))).stream()
+                    .filter(it -> it.target().equals(next))
+                    .findFirst()
+                    .ifPresent(it -> elements.add(it.id()));
+        }
+        String names = nodes.stream()
+                .map(index::node)
+                .filter(it -> it.equals(passed) || it.isOutcome() || StandardSteps.waits(it.element()))
+                .map(it -> ElementName.label(it.element()))
+                .collect(Collectors.joining(" → "));
+        return ModelFault.notice(file, step, key, ElementName.label(passed.element()), names)
+                .along(elements);
+    }
+
+    /** The nodes that an instance may have passed when it does the step, earliest first. */
+    private Stream<Node> passedBefore(String step) {
+        return index.nodes().stream()
+                .filter(it -> !order.leadsTo(step, it.id()))
+                .filter(it -> order.leadsTo(it.id(), step) || areParallel(it.id(), step))
+                .sorted(Comparator.comparingInt(it -> order.position(it.id())));
+    }
+
+    private boolean areParallel(String first, String second) {
+        return index.nodes().stream()
+                .filter(it -> !(it.element() instanceof ExclusiveGateway))
+                .map(Node::outgoing)
+                .anyMatch(flows -> flows.stream()
+                        .filter(it -> order.leadsTo(it.target(), first))
+                        .anyMatch(one -> flows.stream()
+                                .anyMatch(other -> !other.equals(one) && order.leadsTo(other.target(), second))));
+    }
+
+    private boolean isApproval(Node node) {
+        return reviews.isReview(node.id()) || RequestModel.isVote(node.element());
+    }
+
+    /** The answers that a decision table or the conditions after the node read. */
+    private Set<String> reads(Node node) {
+        return Stream.concat(
+                        node.outgoing().stream().flatMap(it -> it.variables().stream()),
+                        reviews.variables().ruleTasks().stream()
+                                .filter(it -> it.id().equals(node.id()))
+                                .flatMap(it -> it.inputs().keySet().stream()))
+                .collect(Collectors.toSet());
+    }
+
+    /** A second task with the same form, a second vote, or a second gateway with the same conditions does as well. */
+    private boolean isSame(Node node, Node passed) {
+        return node.equals(passed)
+                || (!signature(passed).isEmpty() && signature(node).equals(signature(passed)));
+    }
+
+    private Set<String> signature(Node node) {
+        return Stream.concat(
+                        Stream.of(StandardSteps.behaviour(node.element())),
+                        node.outgoing().stream().map(Flow::condition))
+                .map(it -> it.replaceAll("\\s", ""))
+                .filter(it -> !it.isEmpty())
+                .collect(Collectors.toSet());
+    }
+
+    /** A request that is denied or given up after a change has got around nothing. */
+    private Set<String> endsAfter(String step) {
+        Set<String> ends =
+                index.nodes().stream().filter(Node::isOutcome).map(Node::id).collect(Collectors.toSet());
+        if (reviews.isRequest() && (reviews.isReview(step) || reviews.isCorrection(step))) {
+            ends.retainAll(favourablePath());
+        }
+        return ends;
+    }
+
+    /** The nodes that are reached if the council approves, and every reviewer chooses the first option. */
+    private Set<String> favourablePath() {
+        Map<String, Optional<Object>> answers = new HashMap<>(Map.of(RequestModel.APPROVED, Optional.of(true)));
+        reviews.steps().stream()
+                .filter(it -> reviews.isReview(it.getId()))
+                .forEach(review -> reviews.variables().setBy(review.getId()).stream()
+                        .filter(it ->
+                                !it.values().isEmpty() && !reviews.edits(review).containsKey(it.name()))
+                        .filter(it -> MemberCondition.of(it.name()).isEmpty())
+                        .forEach(it ->
+                                answers.put(it.name(), Optional.of(it.values().get(0)))));
+        Set<String> reached = new HashSet<>(index.starts(FlowIndex.PROCESS));
+        Deque<String> pending = new ArrayDeque<>(reached);
+        while (!pending.isEmpty()) {
+            Node node = index.node(pending.pop());
+            List<String> next = index.starts(node.id());
+            (next.isEmpty() ? chosen(index.exits(node), answers) : next.stream())
+                    .filter(reached::add)
+                    .forEach(pending::push);
+        }
+        return reached;
+    }
+
+    private static Stream<String> chosen(List<Flow> flows, Map<String, Optional<Object>> answers) {
+        boolean met = flows.stream().anyMatch(it -> holds(it, answers).orElse(false));
+        return flows.stream()
+                .filter(it -> it.isDefault() ? !met : holds(it, answers).orElse(true))
+                .map(Flow::target);
+    }
+
+    /** Empty if the flow has no condition, or one that depends on other answers. */
+    private static Optional<Boolean> holds(Flow flow, Map<String, Optional<Object>> answers) {
+        return flow.condition().isEmpty() || !answers.keySet().containsAll(flow.variables())
+                ? Optional.empty()
+                : Conditions.evaluate(flow.condition(), answers);
+    }
+
+    /** The shortest path to one of the goals that passes no closed node, with both of its ends. */
+    private Optional<List<String>> path(String from, Set<String> goals, Predicate<Node> closed) {
+        Set<String> seen = new HashSet<>(Set.of(from));
+        Deque<List<String>> paths = new ArrayDeque<>(List.of(List.of(from)));
+        while (!paths.isEmpty()) {
+            List<String> path = paths.poll();
+            String last = path.get(path.size() - 1);
+            if (goals.contains(last)) {
+                return Optional.of(path);
+            }
+            index.next(last).stream()
+                    .filter(it -> seen.add(it) && !closed.test(index.node(it)))
+                    .forEach(it -> paths.add(
+                            Stream.concat(path.stream(), Stream.of(it)).toList()));
+        }
+        return Optional.empty();
+    }
+}

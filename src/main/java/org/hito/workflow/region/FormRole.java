@@ -1,0 +1,46 @@
+package org.hito.workflow.region;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * What one of a chamber's own forms means for approvals, as its process draws it.
+ *
+ * @param review whether its answer can send work back or deny it, or its task has the property {@code review}
+ * @param ofRequester whether the requester fills it in
+ * @param repeated the keys of its editable fields that replace an earlier form's answer, each with that form
+ * @param later the forms of the steps that follow a review, which the review does not cover
+ */
+public record FormRole(boolean review, boolean ofRequester, Map<String, String> repeated, Set<String> later) {
+
+    public static final FormRole NONE = new FormRole(false, false, Map.of(), Set.of());
+
+    /**
+     * The roles by form id.
+     *
+     * @param all the files of a release
+     * @param own the names of those that the chamber has changed or added
+     * @param shipped the names of the files that come with Hito
+     */
+    public static Map<String, FormRole> of(Map<String, byte[]> all, Collection<String> own, Set<String> shipped) {
+        Map<String, FormRole> roles = new HashMap<>();
+        all.forEach((file, content) -> {
+            if (file.endsWith(".bpmn") && own.contains(file)) {
+                new ProcessReviews(file, ConnectedModel.read(content), all, shipped)
+                        .roles()
+                        .forEach(it -> roles.merge(it.getKey(), it.getValue(), FormRole::and));
+            }
+        });
+        return roles;
+    }
+
+    /** For a form that several tasks share. */
+    private FormRole and(FormRole other) {
+        Map<String, String> both = new HashMap<>(other.repeated);
+        both.putAll(repeated);
+        return new FormRole(
+                review || other.review, ofRequester || other.ofRequester, both, review ? later : other.later);
+    }
+}

@@ -1,0 +1,375 @@
+package org.hito.request;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.hito.testing.DrawnRequest.AMOUNT;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.delete;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.hito.council.round.Round;
+import org.hito.council.rule.Vote;
+import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.modelling.editor.GuidedEditor;
+import org.hito.testing.Answer;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
+import org.hito.testing.DrawnRequest;
+import org.hito.testing.ReleaseTestBase;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Tests that the approval of a request covers its final answers, and comes from somebody who did not write them. */
+@AtDepth(Depth.CI)
+class RequestApprovalsTest extends ReleaseTestBase {
+
+    private static final int SMALL = 1_000_000;
+    private static final int LARGE = 90_000_000;
+    private static final JsonMapper JSON = JsonMapper.shared();
+
+    @Autowired
+    JdbcClient jdbc;
+
+    private Stage stage;
+    private UUID director;
+    private UUID requester;
+    private UUID secretary;
+
+    /** Keeps the release between tests, because each activation takes seconds. */
+    @Override
+    @BeforeEach
+    protected void restoreStandardRelease() {
+        if (!releases.ownFiles(releases.active().id()).containsKey(shortcut().file())) {
+            Map<String, String> files = new TreeMap<>();
+            Stream.of(shortcut(), editable(), fourEyes(), parallel()).forEach(it -> files.putAll(it.texts()));
+            files.putAll(guidedWithOldFlaw());
+            activate(files);
+        }
+        stage = creation.registered();
+        director = stage.director();
+        requester = join("PROFESSIONAL");
+        secretary = join("SECRETARY");
+    }
+
+    /** The director's correction goes straight back to her, past the legal review. */
+    private static DrawnRequest shortcut() {
+        return new DrawnRequest("shortcut")
+                .review("Legal", "secretary")
+                .review("Boss", "director")
+                .correction("Correct")
+                .vote("Vote")
+                .end("Yes")
+                .end("No")
+                .flows("Start > Legal", "Legal? > No", "Legal? > Boss : legal == 'APPROVE'")
+                .flows("Boss? > Correct", "Boss? > Vote : boss == 'APPROVE'", "Correct > Boss")
+                .flows("Vote? > No", "Vote? > Yes : councilApproved");
+    }
+
+    private static DrawnRequest editable() {
+        return new DrawnRequest("editable")
+                .review("Boss", "director", AMOUNT)
+                .correction("Correct")
+                .gateway("Limit")
+                .vote("Vote")
+                .end("Yes")
+                .end("No")
+                .flows("Start > Boss", "Boss? > Correct", "Boss? > Limit : boss == 'APPROVE'", "Correct > Boss")
+                .flows("Limit > Yes", "Limit > Vote : amount > 5000000")
+                .flows("Vote? > No", "Vote? > Yes : councilApproved");
+    }
+
+    private static DrawnRequest fourEyes() {
+        return new DrawnRequest("four-eyes")
+                .review("First", "director,secretary")
+                .review("Second", "director,secretary")
+                .property("Second", "differentFrom", "First")
+                .parallel("Split")
+                .end("Yes1")
+                .end("Yes2")
+                .terminate("No")
+                .flows("Start > Split", "Split > First", "Split > Second", "First? > No", "Second? > No")
+                .flows("First? > Yes1 : first == 'APPROVE'", "Second? > Yes2 : second == 'APPROVE'");
+    }
+
+    private static DrawnRequest parallel() {
+        return new DrawnRequest("parallel")
+                .parallel("Split")
+                .review("Legal", "secretary")
+                .vote("Vote")
+                .end("Yes1")
+                .end("Yes2")
+                .terminate("No")
+                .flows("Start > Split", "Split > Legal", "Split > Vote", "Legal? > No", "Vote? > No")
+                .flows("Legal? > Yes1 : legal == 'APPROVE'", "Vote? > Yes2 : councilApproved");
+    }
+
+    /** As earlier releases of the editor drew a review above a limit. */
+    private static Map<String, String> guidedWithOldFlaw() {
+        GuidedEditor editor = new GuidedEditor();
+        String model = editor.createRequest(
+                "{name:'Convenio',starters:['professional'],review:'ABOVE',reviewLimit:5,who:'director',vote:'NEVER'}");
+        Map<String, String> files = new TreeMap<>();
+        editor.files().forEach((name, content) -> files.put(name, new String(content, UTF_8)));
+        files.put(
+                model,
+                files.get(model)
+                        .replace(
+                                "sourceRef=\"UserTask_CorrectReview\" targetRef=\"Gateway_NeedsReview\"",
+                                "sourceRef=\"UserTask_CorrectReview\" targetRef=\"UserTask_Review\""));
+        return files;
+    }
+
+    @Test
+    void aReviewOfOtherAnswersIsShownAsOutdatedAlsoToTheCouncil() {
+        String path = start(requester, "shortcut", SMALL);
+        complete(secretary, "shortcut-legal", Map.of("legal", "APPROVE"));
+        complete(director, "shortcut-boss", Map.of("boss", "BACK", "comment", "Falta el anexo"));
+        assertThat(outdatedSteps(requester, path)).isEmpty();
+
+        complete(requester, "shortcut-start", Map.of("purpose", "Feria", "amount", LARGE));
+
+        assertThat(outdatedSteps(requester, path)).containsExactly("Legal", "Boss");
+        assertThat(form(director, "shortcut-boss").path("data")).isEmpty();
+        assertThat(page(director, "/tasks/" + taskId(director, "shortcut-boss")))
+                .contains("Revisión desactualizada", "Antes: 1.000.000", "Después: 90.000.000");
+        complete(director, "shortcut-boss", Map.of("boss", "APPROVE"));
+        Round round = creation.openRound(stage);
+        UUID chair = creation.chair(stage);
+        assertThat(round.item().text()).contains("Valor: 90.000.000", "las respuestas cambiaron después: Legal");
+        assertThat(outdatedSteps(chair, path)).containsExactly("Legal");
+        assertThat(page(chair, round.item().papers().get(0).href())).contains("Antes: 1.000.000");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{}", "{\"amount\":null}", "{\"amount\":90000000}"})
+    void aRepeatedFieldIsPrefilledAndLeavingItErasesNothing(String sent) {
+        String path = start(requester, "editable", LARGE);
+        assertThat(form(director, "editable-boss").at("/data/amount").asInt()).isEqualTo(LARGE);
+
+        complete(director, "editable-boss", JSON.readTree(sent).asObject().put("boss", "APPROVE"));
+
+        assertThat(read(requester, "/api" + path).path("holders").toString()).contains("El consejo");
+        assertThat(page(requester, "/inbox")).doesNotContain("cambió su solicitud");
+    }
+
+    @Test
+    void aReviewersChangeIsShownWithBothValuesAndTheRequesterIsTold() {
+        String path = start(requester, "editable", LARGE);
+
+        complete(director, "editable-boss", Map.of("boss", "APPROVE", "amount", SMALL));
+
+        JsonNode ended = read(requester, "/api" + path);
+        assertThat(ended.path("outcome").asString()).isEqualTo("Yes");
+        assertThat(outdatedSteps(requester, path)).isEmpty();
+        assertThat(ended.at("/steps/0/changedSince/0/author")).isEqualTo(ended.at("/steps/1/author"));
+        assertThat(page(requester, path)).contains("Antes: 90.000.000", "Después: 1.000.000");
+        assertThat(page(requester, "/inbox")).contains("cambió su solicitud", "90.000.000 → 1.000.000");
+    }
+
+    @Test
+    void aCorrectionStartsWithTheReviewersChangeAndTheReviewerMayStillApprove() {
+        start(requester, "editable", LARGE);
+        complete(director, "editable-boss", Map.of("boss", "BACK", "amount", SMALL));
+
+        assertThat(form(requester, "editable-start").at("/data/amount").asInt()).isEqualTo(SMALL);
+        complete(requester, "editable-start", Map.of("purpose", "Feria", "amount", SMALL));
+        assertThat(task(director, "editable-boss")).isPresent();
+    }
+
+    @Test
+    void whoeverCorrectsForALeaverNeitherReviewsNorVotes() {
+        String path = start(requester, "editable", SMALL);
+        complete(director, "editable-boss", Map.of("boss", "BACK"));
+        leave(requester, "PROFESSIONAL");
+        UUID chair = creation.chair(stage);
+
+        complete(director, "editable-start", Map.of("purpose", "Feria", "amount", LARGE));
+
+        assertThat(task(director, "editable-boss")).isEmpty();
+        assertThat(listed(chair)).hasSize(1);
+        send(404, director, "/api/tasks/" + taskId(chair, "editable-boss") + "/complete", Map.of("data", Map.of()));
+        complete(chair, "editable-boss", Map.of("boss", "APPROVE"));
+        assertThat(read(director, "/api" + path).path("votes")).hasSize(1);
+    }
+
+    @Test
+    void onePersonCannotDoTwoStepsThatNeedDifferentPeopleInEitherOrder() {
+        String path = start(requester, "four-eyes", SMALL);
+        String first = taskId(director, "four-eyes-first");
+
+        complete(director, "four-eyes-second", Map.of("second", "APPROVE"));
+
+        send(404, director, "/api/tasks/" + first + "/complete", Map.of("data", Map.of("first", "APPROVE")));
+        complete(secretary, "four-eyes-first", Map.of("first", "APPROVE"));
+        assertThat(read(requester, "/api" + path).path("outcome").asString()).isEqualTo("Yes");
+    }
+
+    @Test
+    void aFirstNoEndsTheOtherReview() {
+        String path = start(requester, "four-eyes", SMALL);
+
+        complete(director, "four-eyes-first", Map.of("first", "DENY"));
+
+        assertThat(read(requester, "/api" + path).path("outcome").asString()).isEqualTo("No");
+        assertThat(task(secretary, "four-eyes-second")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aTerminateEndWithdrawsTheVote(boolean adjourned) {
+        String path = start(requester, "parallel", SMALL);
+        Round round = creation.openRound(stage);
+        if (adjourned) {
+            send(200, creation.chair(stage), "/api/rounds/" + round.id() + "/adjourn", Map.of("grounds", "Luego"));
+        }
+
+        complete(secretary, "parallel-legal", Map.of("legal", "DENY"));
+
+        JsonNode ended = read(requester, "/api" + path);
+        assertThat(ended.path("outcome").asString()).isEqualTo("No");
+        assertThat(ended.at("/votes/0/status").asString()).isEqualTo("WITHDRAWN");
+        assertThat(jdbc.sql("SELECT state FROM inbox_task WHERE business_key = ?")
+                        .param(round.item().id().toString())
+                        .query(String.class)
+                        .list())
+                .isNotEmpty()
+                .doesNotContain("OPEN");
+    }
+
+    @Test
+    void theCouncilsNoEndsAParallelReview() {
+        String path = start(requester, "parallel", SMALL);
+
+        creation.council(stage, Vote.REJECT);
+
+        assertThat(read(requester, "/api" + path).at("/votes/0/decision").asString())
+                .isEqualTo("REJECTED");
+        assertThat(task(secretary, "parallel-legal")).isEmpty();
+    }
+
+    @Test
+    void theListSaysWhoHoldsARequestAndThatItIsOverdue() {
+        String path = start(requester, "editable", SMALL);
+        JsonNode listed = listed(requester).get(0);
+        assertThat(listed.path("overdue").asBoolean()).isFalse();
+        assertThat(listed(creation.chair(stage))).isEmpty();
+
+        clock.advance(Duration.ofDays(14));
+
+        assertThat(page(requester, "/initiatives/" + stage.initiative() + "/requests"))
+                .contains(listed.at("/holders/0").asString(), "Atrasada");
+        assertThat(page(requester, path)).contains("Atrasada", "Venció el");
+        complete(director, "editable-boss", Map.of("boss", "APPROVE", "amount", LARGE));
+        assertThat(listed(creation.chair(stage))).hasSize(1);
+    }
+
+    @Test
+    void theAdministratorIsToldOfTheOldFlawAndGetsTheCorrectedDraft() {
+        UUID admin = creation.person("admin", "ADMINISTRATOR");
+        String active = "/model-releases/" + releases.active().id();
+        assertThat(page(admin, "/model-releases")).contains("topes y revisiones: Convenio.");
+        assertThat(page(admin, active + "/changes")).contains("Caminos que evitan una aprobación", "data-flows=");
+
+        JsonNode draft = send(201, admin, "/api" + active + "/restart-requests", Map.of());
+
+        assertThat(draft.path("problems")).isEmpty();
+        assertThat(draft.path("warnings").findValuesAsString("file"))
+                .containsExactly(shortcut().file());
+        send(409, admin, "/api/model-releases/" + draft.path("id").asString() + "/restart-requests", Map.of());
+    }
+
+    /** The tests share a council, so its members also see the requests of other initiatives. */
+    private List<JsonNode> listed(UUID reader) {
+        return read(reader, "/api/requests")
+                .path("items")
+                .valueStream()
+                .filter(it -> it.path("initiative")
+                        .asString()
+                        .equals(stage.initiative().toString()))
+                .toList();
+    }
+
+    private List<String> outdatedSteps(UUID reader, String path) {
+        return read(reader, "/api" + path)
+                .path("steps")
+                .valueStream()
+                .filter(it -> it.path("outdated").asBoolean())
+                .map(it -> it.path("title").asString())
+                .toList();
+    }
+
+    private UUID join(String role) {
+        UUID person = creation.person("colleague", role);
+        send(201, director, team(), Map.of("person", "colleague-" + person, "role", role));
+        return person;
+    }
+
+    private void leave(UUID person, String role) {
+        Answer.of(
+                mvc,
+                204,
+                delete(team() + "/colleague-" + person + "?role=" + role).with(as.person(director)));
+    }
+
+    private String team() {
+        return "/api/initiatives/" + stage.initiative() + "/team";
+    }
+
+    /** Returns the path of its page. */
+    private String start(UUID person, String type, int amount) {
+        Map<String, Object> data = Map.of("purpose", "Feria", "amount", amount);
+        return "/requests/"
+                + send(
+                                201,
+                                person,
+                                "/api/requests",
+                                Map.of("type", type, "initiative", stage.initiative(), "data", data))
+                        .path("id")
+                        .asString();
+    }
+
+    private void complete(UUID person, String form, Object data) {
+        send(200, person, "/api/tasks/" + taskId(person, form) + "/complete", Map.of("data", data));
+    }
+
+    private JsonNode form(UUID person, String form) {
+        return read(person, "/api/tasks/" + taskId(person, form) + "/form");
+    }
+
+    private String taskId(UUID person, String form) {
+        return task(person, form).orElseThrow().path("id").asString();
+    }
+
+    private Optional<JsonNode> task(UUID person, String form) {
+        return read(person, "/api/tasks?initiative=" + stage.initiative())
+                .path("items")
+                .valueStream()
+                .filter(it -> it.path("form").asString().equals(form))
+                .findFirst();
+    }
+
+    private JsonNode send(int status, UUID person, String path, Map<String, Object> body) {
+        return JSON.readTree(Answer.of(mvc, status, post(path).with(as.person(person)), JSON.writeValueAsString(body)));
+    }
+
+    private JsonNode read(UUID person, String path) {
+        return JSON.readTree(Answer.of(mvc, 200, get(path).with(as.person(person))));
+    }
+
+    private String page(UUID person, String path) {
+        return Answer.of(mvc, 200, get(path).with(as.visitor(person)));
+    }
+}

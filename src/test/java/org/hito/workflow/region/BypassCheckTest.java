@@ -1,0 +1,203 @@
+package org.hito.workflow.region;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.hito.testing.DrawnRequest.AMOUNT;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Random;
+import java.util.SortedMap;
+import java.util.stream.IntStream;
+import org.hito.testing.DrawnRequest;
+import org.hito.workflow.engine.ShippedModels;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Tests that the check reports paths on which changed answers get around a limit or a review, and no others. */
+class BypassCheckTest {
+
+    private static final String READ_ONLY_AMOUNT = AMOUNT.replace("}", ",'readonly':true}");
+
+    private final DrawnRequest request = new DrawnRequest("buy").end("Yes").end("No");
+
+    @Test
+    void aCorrectionThatSkipsALimitIsANoticeWithItsPath() {
+        request.gateway("Limit")
+                .review("Legal", "secretary")
+                .review("Boss", "director")
+                .correction("Correct")
+                .flows("Start > Limit", "Limit > Legal : amount >= 5", "Limit > Boss")
+                .flows("Legal? > Boss : legal == 'APPROVE'", "Legal? > No")
+                .flows("Boss? > Yes : boss == 'APPROVE'", "Boss? > Correct", "Correct > Boss");
+
+        assertThat(bypasses(request)).singleElement().satisfies(it -> {
+            assertThat(it.severity()).isEqualTo(ModelFault.Severity.NOTICE);
+            assertThat(it.message(Locale.ENGLISH))
+                    .contains("User Task “Correct”", "the limit “Limit”", "Limit → Boss → Correct → Boss → Yes");
+            assertThat(it.path()).contains("Limit", "Correct", "Yes", "Flow10");
+        });
+    }
+
+    @Test
+    void aReviewerWhoCanChangeTheAmountIsReportedUnlessALimitFollows() {
+        request.review("Boss", "director", AMOUNT).flows("Start > Boss", "Boss? > No");
+        DrawnRequest limited = new DrawnRequest("buy")
+                .end("Yes")
+                .end("No")
+                .review("Boss", "director", AMOUNT)
+                .gateway("Limit")
+                .vote("Vote")
+                .flows("Start > Boss", "Boss? > No", "Boss? > Limit : boss == 'APPROVE'", "Limit > Vote : amount > 5")
+                .flows("Limit > Yes", "Vote? > Yes : councilApproved", "Vote? > No");
+
+        assertThat(bypasses(request.flows("Boss? > Yes : boss == 'APPROVE'")))
+                .extracting(ModelFault::element, ModelFault::key)
+                .containsExactly(tuple("Boss", "bypass-reviewer"));
+        assertThat(bypasses(limited)).isEmpty();
+    }
+
+    @Test
+    void aStepAfterTheVoteThatCanChangeTheAmountIsReported() {
+        request.vote("Vote")
+                .task("Pay", "secretary", AMOUNT)
+                .flows("Start > Vote", "Vote? > Pay : councilApproved", "Vote? > No", "Pay > Yes");
+
+        assertThat(bypasses(request))
+                .extracting(ModelFault::element, ModelFault::key)
+                .containsExactly(tuple("Pay", "bypass-review"));
+    }
+
+    @Test
+    void aCorrectionBesideAParallelReviewIsReported() {
+        request.parallel("Split")
+                .parallel("Join")
+                .review("Legal", "secretary")
+                .review("Boss", "director")
+                .correction("Correct")
+                .terminate("Denied")
+                .flows("Start > Split", "Split > Legal", "Split > Boss", "Join > Yes")
+                .flows("Legal? > Join : legal == 'APPROVE'", "Legal? > Denied")
+                .flows("Boss? > Join : boss == 'APPROVE'", "Boss? > Correct", "Correct > Boss")
+                .flows("Boss? > No : boss == 'DENY' && amount == 0 && amount == 1");
+
+        assertThat(check(request).stream().filter(ModelFault::isBypass))
+                .extracting(ModelFault::element, it -> it.arguments().get(0))
+                .containsExactly(tuple("Correct", "Legal"));
+    }
+
+    @Test
+    void aRequesterWhoGivesUpGetsAroundNothing() {
+        request.review("Boss", "director")
+                .correction("Correct")
+                .gateway("Again")
+                .flows("Start > Boss", "Boss? > Yes : boss == 'APPROVE'", "Boss? > Correct")
+                .flows("Correct > Again", "Again > No : amount == 0", "Again > Boss");
+
+        assertThat(bypasses(request)).isEmpty();
+    }
+
+    static IntStream seeds() {
+        return IntStream.rangeClosed(1, 20);
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void aGeneratedModelIsReportedOnlyWithItsFlaw(int seed) {
+        Chain chain = new Chain(seed);
+
+        assertThat(bypasses(chain.draw(false))).isEmpty();
+        assertThat(bypasses(chain.draw(true))).extracting(ModelFault::element).containsExactly(chain.flawedStep());
+    }
+
+    @Test
+    void noShippedModelHasABypass() {
+        SortedMap<String, byte[]> shipped = ShippedModels.files();
+
+        assertThat(shipped.keySet().stream().filter(it -> it.endsWith(".bpmn")))
+                .hasSameSizeAs(TaskAssignment.STANDARD)
+                .allSatisfy(file -> assertThat(BypassCheck.of(
+                                file,
+                                new ProcessReviews(
+                                        file, ConnectedModel.read(shipped.get(file)), shipped, shipped.keySet())))
+                        .isEmpty());
+    }
+
+    private static List<ModelFault> bypasses(DrawnRequest drawn) {
+        List<ModelFault> faults = check(drawn);
+        assertThat(faults).noneMatch(ModelFault::blocksUpload);
+        return faults.stream().filter(ModelFault::isBypass).toList();
+    }
+
+    private static List<ModelFault> check(DrawnRequest drawn) {
+        return new RegionModels(ShippedModels.files(), drawn.files()).faults();
+    }
+
+    /** Two to four reviews in a row, some behind a limit, each with its correction. One kind of flaw can be put after the first. */
+    private static final class Chain {
+
+        private enum Flaw {
+            SHORTCUT,
+            EDITING_REVIEW,
+            EDITING_PAYMENT
+        }
+
+        private final List<Boolean> limited;
+        private final Flaw flaw;
+        private final int flawed;
+        private final boolean votes;
+
+        Chain(int seed) {
+            Random random = new Random(seed * 7919L);
+            limited = random.ints(2 + random.nextInt(3), 0, 2)
+                    .mapToObj(it -> it == 0)
+                    .toList();
+            flaw = Flaw.values()[seed % Flaw.values().length];
+            flawed = flaw == Flaw.EDITING_REVIEW ? limited.size() - 1 : 1 + random.nextInt(limited.size() - 1);
+            votes = random.nextBoolean();
+        }
+
+        String flawedStep() {
+            return switch (flaw) {
+                case SHORTCUT -> "Correct" + flawed;
+                case EDITING_REVIEW -> "Review" + flawed;
+                case EDITING_PAYMENT -> "Pay";
+            };
+        }
+
+        DrawnRequest draw(boolean withFlaw) {
+            String broken = withFlaw ? flawedStep() : "";
+            DrawnRequest drawn = new DrawnRequest("chain").end("Yes").end("No").flows("Start > " + entry(0));
+            for (int i = 0; i < limited.size(); i++) {
+                String review = "Review" + i;
+                String correction = "Correct" + i;
+                drawn.review(review, "director", broken.equals(review) ? AMOUNT : READ_ONLY_AMOUNT)
+                        .correction(correction)
+                        .flows(
+                                "%s? > %s : review%d == 'APPROVE'".formatted(review, entry(i + 1), i),
+                                "%s? > No : review%d == 'DENY'".formatted(review, i),
+                                review + "? > " + correction,
+                                correction + " > " + (broken.equals(correction) ? review : entry(0)));
+                if (limited.get(i)) {
+                    drawn.gateway(entry(i))
+                            .flows(
+                                    entry(i) + " > " + review + " : amount > " + (i + 1),
+                                    entry(i) + " > " + entry(i + 1));
+                }
+            }
+            if (votes) {
+                drawn.vote("Vote").flows("Vote? > Pay : councilApproved", "Vote? > No");
+            }
+            return drawn.task("Pay", "secretary", broken.equals("Pay") ? AMOUNT : READ_ONLY_AMOUNT)
+                    .flows("Pay > Yes");
+        }
+
+        private String entry(int review) {
+            if (review == limited.size()) {
+                return votes ? "Vote" : "Pay";
+            }
+            return (limited.get(review) ? "Limit" : "Review") + review;
+        }
+    }
+}

@@ -1,0 +1,84 @@
+package org.hito.workflow.region;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.hito.testing.DrawnRequest.AMOUNT;
+
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import org.hito.modelling.editor.GuidedEditor;
+import org.hito.testing.DrawnRequest;
+import org.hito.workflow.engine.ShippedModels;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests which of a chamber's own steps count as reviews, and which fields as repeated. */
+class FormRoleTest {
+
+    private static final String PRICE = "{'type':'number','key':'price','label':'Precio'}";
+
+    private final DrawnRequest request = new DrawnRequest("buy").end("Yes").end("No");
+
+    @Test
+    void aStepIsAReviewIfItCanSendBackOrDenyOrSaysSo() {
+        request.review("Back", "director")
+                .review("Deny", "director")
+                .task("Sign", "director", "{'type':'checkbox','key':'signed','label':'Firmo'}")
+                .property("Sign", "review", "true")
+                .task("Pay", "secretary", "{'type':'textfield','key':'note','label':'Nota'}")
+                .correction("Correct")
+                .flows("Start > Back", "Back? > Deny : back == 'APPROVE'", "Back? > Correct", "Correct > Back")
+                .flows("Deny? > Sign : deny == 'APPROVE'", "Deny? > No", "Sign > Pay", "Pay > Yes");
+
+        assertThat(reviews(request.files())).containsExactly("buy-back", "buy-deny", "buy-sign");
+        assertThat(roles(request.files()).get("buy-deny").later()).containsExactlyInAnyOrder("buy-sign", "buy-pay");
+    }
+
+    @Test
+    void aFigureThatMeetsALimitIsNoReviewAndCanBeRepeated() {
+        request.task("Quote", "secretary", PRICE)
+                .gateway("Limit")
+                .review("Boss", "director", PRICE, AMOUNT)
+                .flows("Start > Quote", "Quote > Limit", "Limit > Boss : price > 5", "Limit > Yes")
+                .flows("Boss? > Yes : boss == 'APPROVE'", "Boss? > No");
+
+        assertThat(reviews(request.files())).containsExactly("buy-boss");
+        assertThat(roles(request.files()).get("buy-boss").repeated())
+                .isEqualTo(Map.of("price", "buy-quote", "amount", "buy-start"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "creation/phase-strategy, UserTask_CharacteriseCluster",
+        "project/project-stage, UserTask_FormulateProject",
+        "operation/operating-year, UserTask_ReportQuarter"
+    })
+    void aGuidedReviewIsOneInAnyProcessAndAnOrdinaryStepIsNot(String process, String after) {
+        String file = "bpmn/" + process + ".bpmn";
+        GuidedEditor editor = new GuidedEditor()
+                .apply("step", file, after, "{name:'Legal',instructions:'Revise',who:'director',review:true}")
+                .apply(
+                        "step",
+                        file,
+                        after,
+                        "{name:'Nota',instructions:'Anote',who:'director',questions:[{label:'Nota',type:'RADIO'}]}");
+
+        assertThat(reviews(editor.files())).containsExactly("legal");
+    }
+
+    private static List<String> reviews(SortedMap<String, byte[]> own) {
+        return roles(own).entrySet().stream()
+                .filter(it -> it.getValue().review())
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
+    }
+
+    private static Map<String, FormRole> roles(SortedMap<String, byte[]> own) {
+        return FormRole.of(
+                new RegionModels(ShippedModels.files(), own).together(),
+                own.keySet(),
+                ShippedModels.files().keySet());
+    }
+}
