@@ -36,7 +36,7 @@ record Answers(Chamber chamber, String form, Map<String, ?> fixed) implements Sc
 
     /** Other choices are changed less often, because a form has many. */
     private static final Set<String> VERDICTS =
-            Set.of("decision", "verdict", "opinion", "status", "activityValidated", "reopen");
+            Set.of("decision", "verdict", "opinion", "status", "activityValidated", "reopen", "reviewDecision");
 
     @Override
     public @Nullable JsonNode of(JsonNode field, JsonNode initial, String list, int row) {

@@ -74,6 +74,10 @@ final class InitiativeOperations {
                     .where("initiative", IN_CREATION)
                     .with(it -> Map.of("data", it.answers(ONE + "/dossier/{section}/correction", Map.of())))
                     .weight(2),
+            rewrite("formulate-hypothesis", "hypothesis")
+                    .then(post("/tasks/{review/task}/ask-again").where("review", is("/outdated", "true"))),
+            rewrite("plan-actions", "strategy")
+                    .then(post("/opinions/{opinion}/ask-again").where("opinion", is("/outdated", "true"))),
             changeCouncil(),
             changeCouncil()
                     .where(
@@ -176,6 +180,18 @@ final class InitiativeOperations {
     private static boolean hasLostItsDirector(Attempt attempt) {
         return attempt.chamber.all(attempt.fill(ONE + "/team")).stream()
                 .noneMatch(is("/person", attempt.fill("{initiative/director}")).and(is("/active", "true")));
+    }
+
+    /** Changes an answer that somebody may have reviewed. */
+    private static Operation rewrite(String form, String key) {
+        String correction = ONE + "/dossier/{section}/correction";
+        return post(correction)
+                .by(Who.DIRECTOR)
+                .where("initiative", IN_CREATION)
+                .where("section", is("/form", form))
+                .with(it -> Map.of("data", it.answers(correction, Map.of(key, it.chamber.unique("Otra apuesta")))))
+                .weight(2)
+                .essential();
     }
 
     private static Operation changeCouncil() {

@@ -27,7 +27,7 @@ final class ModelOperations {
             .with(it -> Map.of("value", "ON", "grounds", it.grounds()));
 
     static final Operation ADD_REQUEST =
-            upload(it -> Releases.requestOnly()).then(post("/model-releases/{last/id}/activate"));
+            upload(it -> Releases.withReviews()).then(post("/model-releases/{last/id}/activate"));
 
     static final List<Operation> MODELS = List.of(
             upload(it -> Releases.changed(it.chamber))
@@ -51,6 +51,11 @@ final class ModelOperations {
                     .where("release", is("/status", "APPROVED", "SUPERSEDED"))
                     .when(it -> it.chamber.chance(40))
                     .offeredAs("activate"),
+            post(RELEASE + "/restart-requests")
+                    .by(Who.ADMIN)
+                    .where("release", ACTIVE)
+                    .when(ModelOperations::hasRoomForRelease)
+                    .then(post("/model-releases/{last/id}/activate")),
             post(MIGRATION + "/rehearsal")
                     .by(Who.DIRECTOR)
                     .where("release", ACTIVE)
@@ -93,8 +98,12 @@ final class ModelOperations {
     private static Operation upload(Function<Attempt, Object> file) {
         return post("/model-releases")
                 .by(Who.ADMIN)
-                .when(it -> it.chamber.all("/model-releases").size() <= MOST_NEW_RELEASES + 1)
+                .when(ModelOperations::hasRoomForRelease)
                 .with(file::apply);
+    }
+
+    private static boolean hasRoomForRelease(Attempt attempt) {
+        return attempt.chamber.all("/model-releases").size() <= MOST_NEW_RELEASES + 1;
     }
 
     private static Operation migration() {

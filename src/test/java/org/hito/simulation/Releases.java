@@ -1,5 +1,7 @@
 package org.hito.simulation;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -9,12 +11,16 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.hito.modelling.editor.GuidedEditor;
 import org.hito.testing.Archives;
+import org.hito.testing.DrawnRequest;
 import org.hito.workflow.region.RandomChange;
 import org.springframework.mock.web.MockMultipartFile;
 
-/** Generates releases of a chamber's own models. Each has the travel request of the demonstration. */
+/** Generates releases of a chamber's own models. Each has the travel request of the demonstration, and two requests with reviews. */
 final class Releases {
+
+    static final String PHASE_REVIEW = "fiscal";
 
     private static final Path TRAVEL_REQUEST = Path.of("src/main/resources/demo/release");
     private static final List<String> OF_OPERATION = List.of(
@@ -22,8 +28,15 @@ final class Releases {
 
     private Releases() {}
 
-    static MockMultipartFile requestOnly() {
-        return zip(new TreeMap<>());
+    /** Also adds a review of the hypothesis to the first phase. */
+    static MockMultipartFile withReviews() {
+        return zip(new TreeMap<>(new GuidedEditor()
+                .apply(
+                        "step",
+                        "bpmn/creation/phase-mobilisation.bpmn",
+                        "UserTask_FormulateHypothesis",
+                        "{name:'%s',instructions:'Revise',who:'director',review:true}".formatted(PHASE_REVIEW))
+                .files()));
     }
 
     /** Changes the models on which initiatives are running. The check may reject the result. */
@@ -39,7 +52,43 @@ final class Releases {
         return zip(files);
     }
 
+    /** Its correction leads straight back to the director, who may also change the amount, so earlier reviews become outdated. */
+    private static DrawnRequest purchase() {
+        return new DrawnRequest("own-purchase")
+                .review("Legal", "secretary,professional")
+                .review("Boss", "director,professional", DrawnRequest.AMOUNT)
+                .property("Boss", "differentFrom", "Legal")
+                .correction("Correct")
+                .gateway("Limit")
+                .vote("Vote")
+                .end("Yes")
+                .end("No")
+                .flows("Start > Legal", "Legal? > Boss", "Legal? > No : legal == 'DENY'")
+                .flows("Boss? > Correct", "Boss? > Limit : boss == 'APPROVE'", "Correct > Boss")
+                .flows("Limit > Yes", "Limit > Vote : amount > 5")
+                .flows("Vote? > Correct", "Vote? > Yes : councilApproved");
+    }
+
+    /** As earlier releases of the editor drew it: a correction skips the limit. */
+    private static Map<String, byte[]> guidedContract() {
+        GuidedEditor editor = new GuidedEditor();
+        String model = editor.createRequest(
+                "{name:'Convenio',starters:['professional','director'],review:'ABOVE',reviewLimit:5000000,who:'director',"
+                        + "vote:'ABOVE',voteLimit:10000000}");
+        Map<String, byte[]> files = new TreeMap<>(editor.files());
+        files.put(
+                model,
+                new String(files.get(model), UTF_8)
+                        .replace(
+                                "sourceRef=\"UserTask_CorrectReview\" targetRef=\"Gateway_NeedsReview\"",
+                                "sourceRef=\"UserTask_CorrectReview\" targetRef=\"UserTask_Review\"")
+                        .getBytes(UTF_8));
+        return files;
+    }
+
     private static MockMultipartFile zip(Map<String, byte[]> files) {
+        files.putAll(purchase().files());
+        files.putAll(guidedContract());
         try (Stream<Path> paths = Files.walk(TRAVEL_REQUEST)) {
             for (Path file : paths.filter(Files::isRegularFile).toList()) {
                 files.put(TRAVEL_REQUEST.relativize(file).toString().replace('\\', '/'), Files.readAllBytes(file));

@@ -45,6 +45,7 @@ public final class Simulation {
     private final AccessInvariants access;
     private final ResubmissionInvariant resubmissions;
     private final EngineInvariants engine;
+    private final ApprovalInvariants approvals;
 
     /** Until when each person is on holiday. */
     private final Map<String, LocalDate> away = new HashMap<>();
@@ -60,6 +61,7 @@ public final class Simulation {
         this.corrections = new Corrections(chamber);
         this.access = new AccessInvariants(chamber);
         this.resubmissions = new ResubmissionInvariant(chamber);
+        this.approvals = new ApprovalInvariants(chamber, hito);
     }
 
     /** @param replay the command that runs this seed again */
@@ -103,6 +105,7 @@ public final class Simulation {
             }
             if (chamber.chance(20)) {
                 checkOneInitiative();
+                approvals.check();
             }
             time.pass(chamber.chance(88) ? chamber.between(1, 6) : chamber.between(15, 70));
             engine.check();
@@ -110,6 +113,7 @@ public final class Simulation {
         checkAllMoney();
         new Progress(chamber, time, engine::check).check();
         checkAllMoney();
+        approvals.check();
         assertThat(chamber.read("/audit/verification")
                         .valueStream()
                         .filter(is("/whole", "false")

@@ -49,6 +49,7 @@ record Subject(String list, String items, String id, String resource) {
             within("founding", OF_INITIATIVE + "/founding", "/things", "/thing"),
             within("year", OF_INITIATIVE + "/years", "/items", "/year"),
             within("section", OF_INITIATIVE + "/dossier", "/dossiers/0/sections", "/form"),
+            within("review", OF_INITIATIVE + "/dossier", "/dossiers/0/sections", "/task"),
             within("question", "/rounds/{round}/questions", "", "/id"),
             within("agenda", "/bodies/{body}/agendas", "", "/id"),
             within("passage", "/minutes/{minutes}/draft", "/points", "/number"),
