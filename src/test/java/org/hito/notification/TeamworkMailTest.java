@@ -66,7 +66,7 @@ class TeamworkMailTest {
 
         creation.inTransaction(() -> {
             events.publishEvent(
-                    new ColleaguesAddressed(event, stage.initiative(), both, "Ana Ruiz", "Cotizar", "/todos/1"));
+                    new ColleaguesAddressed(event, stage.initiative(), both, "Ana Ruiz", "Cotizar", "/todos/1", ""));
             return true;
         });
         rounds.run();

@@ -79,6 +79,9 @@ class ClusterMapViewTest {
                 data,
                 picture,
                 List.of(),
+                null,
+                false,
+                List.of(),
                 null);
         return ClusterMapView.of(dossier(section), View.AS_IS, component).orElseThrow();
     }
