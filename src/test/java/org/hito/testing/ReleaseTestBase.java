@@ -3,6 +3,12 @@ package org.hito.testing;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
+import org.hito.workflow.task.FormCommands;
+import org.hito.workflow.task.TaskForms;
+import org.hito.creation.phase.CreationScene.Stage;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.Map;
@@ -86,5 +92,24 @@ public abstract class ReleaseTestBase {
     /** Activates faulty files, as an earlier version of Hito might have done. */
     protected ModelRelease activateUnchecked(Map<String, String> files) {
         return transaction.execute(status -> activation.execute(draft(files)));
+    }
+
+    /** Returns its id. */
+    protected String proposeProject(Stage stage) {
+        ObjectNode answers = creation.as(
+                stage.director(),
+                () -> creation.inTransaction(() -> {
+                    TaskForms.PreparedForm form = context.getBean(FormCommands.class).form("propose-project", stage.initiative(), true);
+                    return stage.client().answer(form.schema(), form.initial());
+                }));
+        return JsonMapper.shared()
+                .readTree(Answer.of(
+                        mvc,
+                        201,
+                        post("/api/initiatives/" + stage.initiative() + "/projects")
+                                .with(as.person(stage.director())),
+                        "{\"data\":" + answers + "}"))
+                .path("id")
+                .asString();
     }
 }

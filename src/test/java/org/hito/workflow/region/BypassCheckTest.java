@@ -71,7 +71,9 @@ class BypassCheckTest {
 
     @Test
     void aCorrectionBesideAParallelReviewIsReported() {
-        request.parallel("Split")
+        DrawnRequest parallel = new DrawnRequest("buy")
+                .end("Yes")
+                .parallel("Split")
                 .parallel("Join")
                 .review("Legal", "secretary")
                 .review("Boss", "director")
@@ -79,10 +81,9 @@ class BypassCheckTest {
                 .terminate("Denied")
                 .flows("Start > Split", "Split > Legal", "Split > Boss", "Join > Yes")
                 .flows("Legal? > Join : legal == 'APPROVE'", "Legal? > Denied")
-                .flows("Boss? > Join : boss == 'APPROVE'", "Boss? > Correct", "Correct > Boss")
-                .flows("Boss? > No : boss == 'DENY' && amount == 0 && amount == 1");
+                .flows("Boss? > Join : boss == 'APPROVE'", "Boss? > Correct", "Correct > Boss");
 
-        assertThat(check(request).stream().filter(ModelFault::isBypass))
+        assertThat(bypasses(parallel))
                 .extracting(ModelFault::element, it -> it.arguments().get(0))
                 .containsExactly(tuple("Correct", "Legal"));
     }
@@ -116,7 +117,7 @@ class BypassCheckTest {
         SortedMap<String, byte[]> shipped = ShippedModels.files();
 
         assertThat(shipped.keySet().stream().filter(it -> it.endsWith(".bpmn")))
-                .hasSameSizeAs(TaskAssignment.STANDARD)
+                .hasSize(TaskAssignment.STANDARD.size())
                 .allSatisfy(file -> assertThat(BypassCheck.of(
                                 file,
                                 new ProcessReviews(
@@ -125,13 +126,9 @@ class BypassCheckTest {
     }
 
     private static List<ModelFault> bypasses(DrawnRequest drawn) {
-        List<ModelFault> faults = check(drawn);
+        List<ModelFault> faults = new RegionModels(ShippedModels.files(), drawn.files()).faults();
         assertThat(faults).noneMatch(ModelFault::blocksUpload);
         return faults.stream().filter(ModelFault::isBypass).toList();
-    }
-
-    private static List<ModelFault> check(DrawnRequest drawn) {
-        return new RegionModels(ShippedModels.files(), drawn.files()).faults();
     }
 
     /** Two to four reviews in a row, some behind a limit, each with its correction. One kind of flaw can be put after the first. */

@@ -8,7 +8,9 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.hito.testing.ChangedProcess;
 import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.modelling.editor.GuidedEditor;
@@ -22,12 +24,15 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Tests that a phase's reviews and opinions are shown as outdated once their answers change, and can be asked for again. */
+/** Tests that reviews and opinions are shown as outdated once their answers change, and can be asked for again. */
 @AtDepth(Depth.CI)
 class OutdatedReviewsIT extends ReleaseTestBase {
 
     private static final JsonMapper JSON = JsonMapper.shared();
     private static final String HYPOTHESIS = "formulate-hypothesis";
+    private static final String REVIEW_PROPERTY =
+            "<bpmn:extensionElements><camunda:properties><camunda:property name='review' value='true'/>"
+                    + "</camunda:properties></bpmn:extensionElements>";
 
     private Stage stage;
     private String home;
@@ -46,10 +51,27 @@ class OutdatedReviewsIT extends ReleaseTestBase {
                             "{name:'Fiscal',instructions:'Revise',who:'director',review:true}")
                     .files()
                     .forEach((name, content) -> files.put(name, new String(content, UTF_8)));
+            files.putAll(changedAfterReview("operation/operating-year", "StartEvent_YearBegun", "year"));
+            files.putAll(changedAfterReview("project/project-stage", "UserTask_FormulateProject", "project"));
             activate(files);
         }
         stage = creation.registered();
         home = "/initiatives/" + stage.initiative();
+    }
+
+    /** A form, its review, and the same form again. */
+    private static Map<String, String> changedAfterReview(String process, String after, String name) {
+        String director = "camunda:candidateGroups=\"director\"";
+        String review = "</bpmn:documentation>\n  <bpmn:incoming>To_" + name + "-review";
+        Map<String, String> files = new TreeMap<>(new ChangedProcess(process)
+                .step(after, name + "-figures", director)
+                .step("Task_" + name + "-figures", name + "-review", director)
+                .step("Task_" + name + "-review", "again", director)
+                .replace("formRef=\"again\"", "formRef=\"" + name + "-figures\"")
+                .replace(review, review.replace("\n", REVIEW_PROPERTY))
+                .files());
+        files.keySet().removeIf(it -> it.endsWith("/again.form"));
+        return files;
     }
 
     @Test
@@ -138,6 +160,38 @@ class OutdatedReviewsIT extends ReleaseTestBase {
                         .valueStream()
                         .map(it -> it.path("status").asString() + " " + it.path("outdated")))
                 .containsExactly("CLOSED false", "CLOSED true");
+    }
+
+    @Test
+    void yearsAndProjectsShowAnOutdatedReviewToTheTeamAndToThoseWhoDecide() {
+        for (int milestone = 0; milestone < 4; milestone++) {
+            creation.workUntilNothingWaits(stage);
+            creation.council(stage, Vote.APPROVE);
+        }
+        changeAfterReview("year");
+        String year = home + "/years/" + read(stage.director(), "/api" + home + "/years").at("/items/0/year");
+        assertThat(page(stage.director(), year)).contains("Revisión desactualizada", "/ask-again");
+        creation.workUntilNothingWaits(stage);
+        assertThat(page(creation.chair(stage), creation.openRound(stage).item().papers().get(0).href()))
+                .contains("Antes: Uno", "Después: Noventa");
+        creation.council(stage, Vote.APPROVE);
+        assertThat(page(stage.director(), year)).doesNotContain("/ask-again");
+
+        String project = "/projects/" + proposeProject(stage);
+        changeAfterReview("project");
+        Matcher again = Pattern.compile("/tasks/[^/\"]+/ask-again").matcher(page(stage.director(), project));
+        assertThat(again.find()).isTrue();
+        send(204, stage.director(), "/api" + again.group());
+        creation.workOn(stage, "project-review");
+
+        assertThat(page(stage.director(), project)).contains("Noventa").doesNotContain("Revisión desactualizada");
+    }
+
+    private void changeAfterReview(String name) {
+        creation.workUntil(stage, name + "-figures");
+        creation.workOn(stage, name + "-figures", data -> data.put("opinion", "Uno"));
+        creation.workOn(stage, name + "-review");
+        creation.workOn(stage, "again", data -> data.put("opinion", "Noventa"));
     }
 
     private String approve(int status, String task, String reviewed) {

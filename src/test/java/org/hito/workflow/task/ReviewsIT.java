@@ -45,9 +45,6 @@ class ReviewsIT extends ReleaseTestBase {
     TaskOperations taskList;
 
     @Autowired
-    FormCommands commands;
-
-    @Autowired
     JdbcClient jdbc;
 
     @Test
@@ -269,24 +266,6 @@ class ReviewsIT extends ReleaseTestBase {
                 .param(stage.initiative())
                 .query(String.class)
                 .single();
-    }
-
-    private String proposeProject(Stage stage) {
-        ObjectNode answers = creation.as(
-                stage.director(),
-                () -> creation.inTransaction(() -> {
-                    TaskForms.PreparedForm form = commands.form("propose-project", stage.initiative(), true);
-                    return stage.client().answer(form.schema(), form.initial());
-                }));
-        return JsonMapper.shared()
-                .readTree(Answer.of(
-                        mvc,
-                        201,
-                        post("/api/initiatives/" + stage.initiative() + "/projects")
-                                .with(as.person(stage.director())),
-                        "{\"data\":" + answers + "}"))
-                .path("id")
-                .asString();
     }
 
     private static String timeout(String step, String next) {
