@@ -14,8 +14,8 @@ import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.platform.NotFound;
 import org.hito.workflow.engine.Models;
-import org.hito.workflow.task.ChangedAnswer;
-import org.hito.workflow.task.ChangedAnswers;
+import org.hito.workflow.task.AnswerDifference;
+import org.hito.workflow.task.AnswerDifferences;
 import org.hito.workflow.task.DoneStep;
 import org.hito.workflow.task.FormEntries;
 import org.hito.workflow.task.FormEntry;
@@ -74,7 +74,7 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
             RoundStatus status,
             @Nullable Outcome decision,
             boolean outdated,
-            List<ChangedAnswer> changedSince) {}
+            List<AnswerDifference> changedSince) {}
 
     /**
      * A request with its steps. The first fields are those of {@link RequestSummary}.
@@ -113,7 +113,7 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
     private final RequestHolders holders;
     private final Reviews reviews;
     private final FormEntries entries;
-    private final ChangedAnswers changedAnswers;
+    private final AnswerDifferences differences;
 
     RequestViews(
             Requests requests,
@@ -126,7 +126,7 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
             RequestHolders holders,
             Reviews reviews,
             FormEntries entries,
-            ChangedAnswers changedAnswers) {
+            AnswerDifferences differences) {
         this.requests = requests;
         this.answers = answers;
         this.documents = documents;
@@ -137,7 +137,7 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
         this.holders = holders;
         this.reviews = reviews;
         this.entries = entries;
-        this.changedAnswers = changedAnswers;
+        this.differences = differences;
     }
 
     public List<RequestSummary> summaries(List<Request> found) {
@@ -199,8 +199,8 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
     /** The council reads only what was put to it, so it learns which answers have changed but not their new values. */
     private RequestVote vote(Request request, RequestVotes.Vote vote, boolean follows) {
         List<FormEntry> all = entries.about(request.id().toString());
-        List<ChangedAnswer> changes =
-                changedAnswers
+        List<AnswerDifference> changes =
+                differences
                         .of(
                                 request.initiative(),
                                 reviews.changedSince(vote.paper().at(), all, form -> true))

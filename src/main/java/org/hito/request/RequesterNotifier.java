@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.hito.initiative.Team;
-import org.hito.workflow.task.ChangedAnswer;
-import org.hito.workflow.task.ChangedAnswers;
+import org.hito.workflow.task.AnswerDifference;
+import org.hito.workflow.task.AnswerDifferences;
 import org.hito.workflow.task.InAppNotifications;
 import org.hito.workflow.task.ReplacedAnswer;
 import org.hito.workflow.task.StepAnswers;
@@ -22,7 +22,7 @@ class RequesterNotifier {
     private final Team team;
     private final Colleagues colleagues;
     private final StepAnswers answers;
-    private final ChangedAnswers changedAnswers;
+    private final AnswerDifferences differences;
     private final InAppNotifications inAppNotifications;
     private final ApplicationEventPublisher events;
 
@@ -30,21 +30,21 @@ class RequesterNotifier {
             Team team,
             Colleagues colleagues,
             StepAnswers answers,
-            ChangedAnswers changedAnswers,
+            AnswerDifferences differences,
             InAppNotifications inAppNotifications,
             ApplicationEventPublisher events) {
         this.team = team;
         this.colleagues = colleagues;
         this.answers = answers;
-        this.changedAnswers = changedAnswers;
+        this.differences = differences;
         this.inAppNotifications = inAppNotifications;
         this.events = events;
     }
 
     void changed(Request request, List<ReplacedAnswer> replaced) {
         if (!replaced.isEmpty()) {
-            String changes = changedAnswers.of(request.initiative(), replaced).stream()
-                    .map(ChangedAnswer::line)
+            String changes = differences.of(request.initiative(), replaced).stream()
+                    .map(AnswerDifference::line)
                     .map(RequestSummaryLines::oneLine)
                     .collect(Collectors.joining("; "));
             colleagues.send(

@@ -13,6 +13,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import org.hito.council.round.Round;
 import org.hito.council.rule.Vote;
@@ -24,6 +28,7 @@ import org.hito.testing.Depth;
 import org.hito.testing.DrawnRequest;
 import org.hito.testing.ReleaseTestBase;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -215,6 +220,37 @@ class RequestApprovalsTest extends ReleaseTestBase {
         send(404, director, "/api/tasks/" + first + "/complete", Map.of("data", Map.of("first", "APPROVE")));
         complete(secretary, "four-eyes-first", Map.of("first", "APPROVE"));
         assertThat(read(requester, "/api" + path).path("outcome").asString()).isEqualTo("Yes");
+    }
+
+    @RepeatedTest(5)
+    void onePersonCannotDoBothStepsAtTheSameMoment() {
+        start(requester, "four-eyes", SMALL);
+        Map<String, String> tasks =
+                Map.of("first", taskId(director, "four-eyes-first"), "second", taskId(director, "four-eyes-second"));
+        CyclicBarrier together = new CyclicBarrier(tasks.size());
+        ExecutorService threads = Executors.newFixedThreadPool(tasks.size());
+        List<CompletableFuture<Integer>> statuses = tasks.entrySet().stream()
+                .map(it -> CompletableFuture.supplyAsync(
+                        () -> approveAfter(together, it.getValue(), it.getKey()), threads))
+                .toList();
+        threads.shutdown();
+
+        assertThat(statuses.stream().map(CompletableFuture::join)).containsExactlyInAnyOrder(200, 404);
+    }
+
+    private int approveAfter(CyclicBarrier together, String task, String key) {
+        try {
+            together.await();
+            return mvc.perform(post("/api/tasks/" + task + "/complete")
+                            .with(as.person(director))
+                            .contentType("application/json")
+                            .content("{\"data\":{\"" + key + "\":\"APPROVE\"}}"))
+                    .andReturn()
+                    .getResponse()
+                    .getStatus();
+        } catch (Exception e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     @Test

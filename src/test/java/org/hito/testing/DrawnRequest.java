@@ -30,7 +30,7 @@ public final class DrawnRequest {
 
     public DrawnRequest(String id) {
         this.id = id;
-        form("Start", PURPOSE, AMOUNT);
+        form("Start", PURPOSE, AMOUNT.replace("}", ",'validate':{'required':true}}"));
         add("<startEvent id='Start' camunda:initiator='starter' camunda:formRef='%s'/>", formOf("Start"));
     }
 
@@ -61,10 +61,19 @@ public final class DrawnRequest {
         return userTask(step, formOf("Start"), "camunda:assignee='${starter}'");
     }
 
+    /** Each member of the task's group does it. */
+    public DrawnRequest forEachMember(String step) {
+        elements.insert(endOf(step), "<multiInstanceLoopCharacteristics/>");
+        return this;
+    }
+
+    private int endOf(String step) {
+        return elements.indexOf("</userTask>", elements.indexOf("<userTask id='" + step + "'"));
+    }
+
     public DrawnRequest property(String step, String name, String value) {
-        int end = elements.indexOf("</userTask>", elements.indexOf("<userTask id='" + step + "'"));
         elements.insert(
-                end,
+                endOf(step),
                 "<extensionElements><camunda:properties><camunda:property name='%s' value='%s'/></camunda:properties></extensionElements>"
                         .formatted(name, value));
         return this;

@@ -2,29 +2,29 @@ package org.hito.testing;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
-import org.hito.workflow.task.FormCommands;
-import org.hito.workflow.task.TaskForms;
-import org.hito.creation.phase.CreationScene.Stage;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
+
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.Map;
 import java.util.TreeMap;
 import org.hito.creation.phase.CreationScene;
+import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.modelling.release.ActivateRelease;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
 import org.hito.platform.MovableClock;
 import org.hito.workflow.engine.ShippedModels;
+import org.hito.workflow.task.FormCommands;
+import org.hito.workflow.task.TaskForms;
 import org.junit.jupiter.api.BeforeEach;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.context.ApplicationContext;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.transaction.support.TransactionTemplate;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The base class of tests that activate a release: a set of BPMN models, forms and decision tables that a chamber has
@@ -99,7 +99,8 @@ public abstract class ReleaseTestBase {
         ObjectNode answers = creation.as(
                 stage.director(),
                 () -> creation.inTransaction(() -> {
-                    TaskForms.PreparedForm form = context.getBean(FormCommands.class).form("propose-project", stage.initiative(), true);
+                    TaskForms.PreparedForm form =
+                            context.getBean(FormCommands.class).form("propose-project", stage.initiative(), true);
                     return stage.client().answer(form.schema(), form.initial());
                 }));
         return JsonMapper.shared()

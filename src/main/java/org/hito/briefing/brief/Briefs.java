@@ -23,7 +23,7 @@ import org.hito.council.item.ItemKind;
 import org.hito.council.round.RoundList;
 import org.hito.dashboard.status.Health;
 import org.hito.dashboard.status.InitiativeHealth;
-import org.hito.workflow.task.ChangedAnswer;
+import org.hito.workflow.task.AnswerDifference;
 import org.springframework.stereotype.Component;
 import tools.jackson.core.JacksonException;
 
@@ -132,7 +132,7 @@ public class Briefs {
     }
 
     /** What has changed since, then the count, then the objections, then the remarks. */
-    private List<Line> opinion(OpinionRequest request, List<ChangedAnswer> changes) {
+    private List<Line> opinion(OpinionRequest request, List<AnswerDifference> changes) {
         List<String> counts = new ArrayList<>();
         List<Line> lines = new ArrayList<>();
         for (Opinion opinion : Opinion.values()) {

@@ -22,7 +22,7 @@ import org.hito.form.FormDocument;
 import org.hito.form.FormDocuments;
 import org.hito.form.FormSchema;
 import org.hito.form.FormValues;
-import org.hito.workflow.task.ChangedAnswers;
+import org.hito.workflow.task.AnswerDifferences;
 import org.hito.workflow.task.ReplacedAnswer;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -52,7 +52,7 @@ class MilestoneReader implements SubmissionReader {
     private final MessageSource messages;
     private final BriefTexts texts;
     private final FrozenDossiers frozen;
-    private final ChangedAnswers changedAnswers;
+    private final AnswerDifferences differences;
 
     MilestoneReader(
             VisibleDossiers dossiers,
@@ -63,7 +63,7 @@ class MilestoneReader implements SubmissionReader {
             MessageSource messages,
             BriefTexts texts,
             FrozenDossiers frozen,
-            ChangedAnswers changedAnswers) {
+            AnswerDifferences differences) {
         this.dossiers = dossiers;
         this.rounds = rounds;
         this.forms = forms;
@@ -72,7 +72,7 @@ class MilestoneReader implements SubmissionReader {
         this.messages = messages;
         this.texts = texts;
         this.frozen = frozen;
-        this.changedAnswers = changedAnswers;
+        this.differences = differences;
     }
 
     @Override
@@ -135,7 +135,7 @@ class MilestoneReader implements SubmissionReader {
                                         it.path("deployment").asString(""),
                                         it.path("form").asString(""))
                                 .title(),
-                        SubmissionReader.questions(changedAnswers.of(
+                        SubmissionReader.questions(differences.of(
                                 initiative,
                                 List.of(json.treeToValue(it.path("changedSince"), ReplacedAnswer[].class))))))
                 .toList();

@@ -11,7 +11,7 @@ import org.hito.briefing.brief.Brief.Line;
 import org.hito.council.advisory.OpinionRequest;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
-import org.hito.workflow.task.ChangedAnswer;
+import org.hito.workflow.task.AnswerDifference;
 import org.hito.workflow.task.DoneStep;
 import org.jspecify.annotations.Nullable;
 
@@ -42,8 +42,8 @@ interface SubmissionReader {
                 .toList();
     }
 
-    static String questions(List<ChangedAnswer> changes) {
-        return changes.stream().map(ChangedAnswer::question).distinct().collect(Collectors.joining(", "));
+    static String questions(List<AnswerDifference> changes) {
+        return changes.stream().map(AnswerDifference::question).distinct().collect(Collectors.joining(", "));
     }
 
     /** @param answers the council's remarks with the team's answers; empty if the process collects no answers */

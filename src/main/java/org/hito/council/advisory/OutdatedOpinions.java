@@ -8,8 +8,8 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.hito.initiative.TeamAccess;
-import org.hito.workflow.task.ChangedAnswer;
-import org.hito.workflow.task.ChangedAnswers;
+import org.hito.workflow.task.AnswerDifference;
+import org.hito.workflow.task.AnswerDifferences;
 import org.hito.workflow.task.FormEntries;
 import org.hito.workflow.task.FormEntry;
 import org.hito.workflow.task.ReplacedAnswer;
@@ -23,19 +23,19 @@ public class OutdatedOpinions {
     private final List<ConsultedAnswers> consulted;
     private final FormEntries entries;
     private final Reviews reviews;
-    private final ChangedAnswers changedAnswers;
+    private final AnswerDifferences differences;
     private final TeamAccess team;
 
     OutdatedOpinions(
             List<ConsultedAnswers> consulted,
             FormEntries entries,
             Reviews reviews,
-            ChangedAnswers changedAnswers,
+            AnswerDifferences differences,
             TeamAccess team) {
         this.consulted = consulted;
         this.entries = entries;
         this.reviews = reviews;
-        this.changedAnswers = changedAnswers;
+        this.differences = differences;
         this.team = team;
     }
 
@@ -45,27 +45,27 @@ public class OutdatedOpinions {
     }
 
     /** The caller checks who may read the values. */
-    public List<ChangedAnswer> changedSince(OpinionRequest request) {
+    public List<AnswerDifference> changedSince(OpinionRequest request) {
         return changedUntil(request, Instant.MAX);
     }
 
     /** What had changed when a document was submitted. */
-    public List<ChangedAnswer> changedUntil(OpinionRequest request, Instant submitted) {
+    public List<AnswerDifference> changedUntil(OpinionRequest request, Instant submitted) {
         List<FormEntry> all = entries.revisedIn(request.initiative()).stream()
                 .filter(it -> !it.at().isAfter(submitted))
                 .toList();
-        return changedAnswers.of(request.initiative(), changedSince(request, all));
+        return differences.of(request.initiative(), changedSince(request, all));
     }
 
     /** By consultation. Only the team and auditors read work in progress, so others learn just which answers have changed. */
-    public Map<UUID, List<ChangedAnswer>> visibleChanges(List<OpinionRequest> requests) {
-        Map<UUID, List<ChangedAnswer>> visible = new HashMap<>();
+    public Map<UUID, List<AnswerDifference>> visibleChanges(List<OpinionRequest> requests) {
+        Map<UUID, List<AnswerDifference>> visible = new HashMap<>();
         requests.stream()
                 .collect(Collectors.groupingBy(OpinionRequest::initiative))
                 .forEach((initiative, own) -> changedSince(own, entries.revisedIn(initiative))
                         .forEach((id, changes) -> visible.put(
                                 id,
-                                changedAnswers.of(initiative, changes).stream()
+                                differences.of(initiative, changes).stream()
                                         .map(it -> team.readsConfidential(initiative) ? it : it.withoutValues())
                                         .toList())));
         return visible;

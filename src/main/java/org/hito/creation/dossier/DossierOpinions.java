@@ -12,7 +12,7 @@ import org.hito.council.advisory.OutdatedOpinions;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.initiative.Phase;
-import org.hito.workflow.task.ChangedAnswer;
+import org.hito.workflow.task.AnswerDifference;
 import org.hito.workflow.task.FormEntry;
 import org.hito.workflow.task.ReplacedAnswer;
 import org.springframework.stereotype.Component;
@@ -75,7 +75,7 @@ class DossierOpinions {
         }
     }
 
-    List<DossierView.Consultation> read(JsonNode dossier, Function<JsonNode, List<ChangedAnswer>> changedSince) {
+    List<DossierView.Consultation> read(JsonNode dossier, Function<JsonNode, List<AnswerDifference>> changedSince) {
         List<DossierView.Consultation> read = new ArrayList<>();
         for (JsonNode one : dossier.path("opinions")) {
             List<DossierView.Voice> given = new ArrayList<>();

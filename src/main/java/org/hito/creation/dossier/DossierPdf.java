@@ -11,7 +11,7 @@ import org.hito.initiative.Initiative;
 import org.hito.platform.PdfPrinter;
 import org.hito.platform.PdfSheet;
 import org.hito.platform.web.DateFormatter;
-import org.hito.workflow.task.ChangedAnswer;
+import org.hito.workflow.task.AnswerDifference;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
@@ -23,7 +23,7 @@ public class DossierPdf {
     private static final int WIDEST = 5;
 
     /** A step with the line below its title, and its answers. */
-    public record Chapter(String title, String by, List<FormValue> values, List<ChangedAnswer> changedSince) {}
+    public record Chapter(String title, String by, List<FormValue> values, List<AnswerDifference> changedSince) {}
 
     /** A consultation of the advisory council, with its closing date. */
     public record PrintedConsultation(DossierView.Consultation said, String day) {}

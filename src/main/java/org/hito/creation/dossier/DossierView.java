@@ -6,7 +6,7 @@ import java.util.UUID;
 import org.hito.creation.check.PhaseCheck;
 import org.hito.form.FormValue;
 import org.hito.initiative.Phase;
-import org.hito.workflow.task.ChangedAnswer;
+import org.hito.workflow.task.AnswerDifference;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -70,7 +70,7 @@ public record DossierView(
             List<String> may,
             @Nullable String fixed,
             boolean outdated,
-            List<ChangedAnswer> changedSince,
+            List<AnswerDifference> changedSince,
             @Nullable String task) {
 
         Section correctable() {
@@ -127,7 +127,7 @@ public record DossierView(
             List<Voice> given,
             List<String> missing,
             boolean outdated,
-            List<ChangedAnswer> changedSince) {}
+            List<AnswerDifference> changedSince) {}
 
     /** One adviser's opinion with its reasons. */
     public record Voice(String name, String institution, String opinion, String grounds) {}

@@ -25,8 +25,8 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.Phase;
 import org.hito.organisation.register.FormerNames;
 import org.hito.platform.NameNormaliser;
-import org.hito.workflow.task.ChangedAnswer;
-import org.hito.workflow.task.ChangedAnswers;
+import org.hito.workflow.task.AnswerDifference;
+import org.hito.workflow.task.AnswerDifferences;
 import org.hito.workflow.task.ReplacedAnswer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
@@ -51,7 +51,7 @@ public class ReadDossier {
     private final FormerNames formerNames;
     private final MessageSource messages;
     private final JsonMapper json;
-    private final ChangedAnswers changedAnswers;
+    private final AnswerDifferences differences;
 
     ReadDossier(
             DossierContent content,
@@ -65,7 +65,7 @@ public class ReadDossier {
             FormerNames formerNames,
             MessageSource messages,
             JsonMapper json,
-            ChangedAnswers changedAnswers) {
+            AnswerDifferences differences) {
         this.content = content;
         this.seal = seal;
         this.forms = forms;
@@ -77,7 +77,7 @@ public class ReadDossier {
         this.formerNames = formerNames;
         this.messages = messages;
         this.json = json;
-        this.changedAnswers = changedAnswers;
+        this.differences = differences;
     }
 
     /** Returns the work done so far for the next submission, or the content of the last submission. */
@@ -172,8 +172,8 @@ public class ReadDossier {
                 entry.path("task").asString(null));
     }
 
-    private List<ChangedAnswer> changedSince(UUID initiative, JsonNode review) {
-        return changedAnswers.of(
+    private List<AnswerDifference> changedSince(UUID initiative, JsonNode review) {
+        return differences.of(
                 initiative,
                 review.path("changedSince")
                         .valueStream()

@@ -1,7 +1,9 @@
 package org.hito.modelling.release;
 
 import java.util.List;
+import java.util.Objects;
 import org.hito.workflow.region.ModelFault;
+import org.hito.workflow.region.ModelFiles;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
@@ -10,10 +12,11 @@ import org.springframework.stereotype.Component;
 public class Bypasses {
 
     /**
+     * @param process its name
      * @param step the id of the step after which the answers can be different
      * @param path the ids of the nodes and flows of the path
      */
-    public record Bypass(String file, String step, String message, List<String> path) {}
+    public record Bypass(String file, String process, String step, String message, List<String> path) {}
 
     private final ModelReleases releases;
 
@@ -24,7 +27,17 @@ public class Bypasses {
     public List<Bypass> of(ModelRelease release) {
         return releases.problems(release).stream()
                 .filter(ModelFault::isBypass)
-                .map(it -> new Bypass(it.file(), it.element(), it.message(LocaleContextHolder.getLocale()), it.path()))
+                .map(it -> new Bypass(
+                        it.file(),
+                        name(release, it.file()),
+                        it.element(),
+                        it.message(LocaleContextHolder.getLocale()),
+                        it.path()))
                 .toList();
+    }
+
+    private String name(ModelRelease release, String file) {
+        return ModelFiles.processName(
+                Objects.requireNonNull(releases.ownFiles(release.id()).get(file)));
     }
 }

@@ -14,7 +14,7 @@ import org.hito.project.assessment.ScopeFlags;
 import org.hito.project.register.Gate;
 import org.hito.project.register.Project;
 import org.hito.project.register.Projects;
-import org.hito.workflow.task.ChangedAnswer;
+import org.hito.workflow.task.AnswerDifference;
 import org.springframework.stereotype.Component;
 
 /**
@@ -93,7 +93,7 @@ public class GateFindings {
         List<String> lines = new ArrayList<>();
         lines.add(projectTexts.text(
                 "project.findings.advice", heard.given(), heard.advisers().size()));
-        List<ChangedAnswer> changes = outdated.changedSince(heard);
+        List<AnswerDifference> changes = outdated.changedSince(heard);
         if (!changes.isEmpty()) {
             lines.add(projectTexts.text("reviews.outdated.opinions"));
             changes.forEach(it -> lines.add("• " + it.withoutValues().line()));

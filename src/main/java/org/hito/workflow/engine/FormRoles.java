@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.camunda.bpm.engine.RepositoryService;
+import org.camunda.bpm.engine.repository.ProcessDefinition;
 import org.hito.workflow.region.FormRole;
 import org.hito.workflow.region.RegionModels;
 import org.springframework.stereotype.Component;
@@ -19,21 +20,26 @@ public class FormRoles {
         this.repository = repository;
     }
 
-    public FormRole of(String deployment, String form) {
-        return ShippedModels.hasForm(form) ? FormRole.NONE : in(deployment).getOrDefault(form, FormRole.NONE);
+    public FormRole of(String deployment, String process, String form) {
+        if (ShippedModels.hasForm(form)) {
+            return FormRole.NONE;
+        }
+        Map<String, FormRole> roles = in(deployment);
+        return roles.getOrDefault(FormRole.key(process, form), roles.getOrDefault(form, FormRole.NONE));
     }
 
     public FormRole inDefinition(String definition, String form) {
-        return ShippedModels.hasForm(form) ? FormRole.NONE : of(deployment(definition), form);
+        if (ShippedModels.hasForm(form)) {
+            return FormRole.NONE;
+        }
+        ProcessDefinition process = repository.getProcessDefinition(definition);
+        return of(process.getDeploymentId(), process.getKey(), form);
     }
 
     /** Whether the release that a process definition belongs to has any review. */
     public boolean hasReviews(String definition) {
-        return in(deployment(definition)).values().stream().anyMatch(FormRole::review);
-    }
-
-    private String deployment(String definition) {
-        return repository.getProcessDefinition(definition).getDeploymentId();
+        return in(repository.getProcessDefinition(definition).getDeploymentId()).values().stream()
+                .anyMatch(FormRole::review);
     }
 
     /** Loads outside the map's lock, because a thread that waits for it may hold the last database connection. */

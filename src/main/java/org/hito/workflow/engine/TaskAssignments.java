@@ -62,9 +62,11 @@ public class TaskAssignments {
                 .collect(Collectors.toMap(Map.Entry::getKey, it -> it.getValue().form()));
     }
 
-    public boolean separatesPeople(String definition) {
-        return in(definition).values().stream()
-                .anyMatch(it -> !it.differentFrom().isEmpty());
+    /** Whether doing one of the process's tasks can exclude a person from another, as in a request. */
+    public boolean excludesPeople(String definition, String process) {
+        return TaskAssignment.isOwn(process)
+                || in(definition).values().stream()
+                        .anyMatch(it -> !it.differentFrom().isEmpty());
     }
 
     /** Whether the element always shows the same form. */

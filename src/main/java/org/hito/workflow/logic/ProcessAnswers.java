@@ -99,7 +99,9 @@ public class ProcessAnswers {
         return entries.about(businessKey).stream()
                 .filter(it -> forms.contains(it.form()))
                 .filter(it -> it.data().has(name)
-                        || !roles.of(it.deployment(), it.form()).repeated().containsKey(name))
+                        || !roles.of(it.deployment(), it.process(), it.form())
+                                .repeated()
+                                .containsKey(name))
                 .reduce((earlier, later) -> later)
                 .map(FormEntry::data);
     }

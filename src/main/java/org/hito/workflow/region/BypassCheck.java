@@ -42,14 +42,33 @@ final class BypassCheck {
     static List<ModelFault> of(String file, ProcessReviews reviews) {
         BypassCheck check = new BypassCheck(file, reviews);
         return reviews.steps().stream()
-                .filter(it -> it instanceof UserTask && !MemberStep.is(it))
-                .flatMap(it -> check.after(it).stream())
+                .flatMap(it -> check.at(it).or(() -> check.after(it)).or(() -> check.emptyFigure(it)).stream())
                 .toList();
+    }
+
+    private Optional<ModelFault> at(FlowNode step) {
+        Optional<String> key = reviews.membersRepeat(step)
+                ? Optional.of("bypass-members")
+                : Optional.of("bypass-requester").filter(it -> reviews.isDecidedByRequester(step));
+        return key.map(it -> ModelFault.notice(file, step.getId(), it).along(List.of(step.getId())));
+    }
+
+    /** A missing figure exceeds no limit. A model whose conditions name {@code null} has provided for it. */
+    private Optional<ModelFault> emptyFigure(FlowNode step) {
+        return reviews.optionalFigures(step)
+                .filter(figure -> index.nodes().stream()
+                        .flatMap(it -> it.outgoing().stream())
+                        .noneMatch(it -> it.variables().contains(figure)
+                                && it.condition().contains("null")))
+                .flatMap(figure -> index.nodes().stream().filter(it -> reads(it).contains(figure)))
+                .flatMap(limit -> path(step.getId(), Set.of(limit.id()), it -> false).stream()
+                        .map(it -> notice("bypass-empty", limit, step.getId(), it)))
+                .findFirst();
     }
 
     private Optional<ModelFault> after(FlowNode editor) {
         Map<String, String> edits = reviews.edits(editor);
-        if (edits.isEmpty()) {
+        if (edits.isEmpty() || !(editor instanceof UserTask) || MemberStep.is(editor)) {
             return Optional.empty();
         }
         String step = editor.getId();
@@ -63,7 +82,7 @@ final class BypassCheck {
                 .flatMap(it -> around(it, step, limitsReviewer, "bypass-review"));
         return Stream.concat(limits, approvals).findFirst().or(() -> Optional.of(step)
                 .filter(reviews::isReview)
-                .flatMap(it -> path(step, endsAfter(step), isLimit.or(this::isApproval)))
+                .flatMap(it -> escape(step, isLimit.or(this::isApproval)))
                 .map(it -> notice("bypass-reviewer", index.node(step), step, it)));
     }
 
@@ -71,7 +90,7 @@ final class BypassCheck {
         List<Node> same =
                 index.nodes().stream().filter(it -> isSame(it, passed)).toList();
         Predicate<Node> returns = node -> same.stream().anyMatch(it -> order.leadsTo(node.id(), it.id()));
-        return path(step, endsAfter(step), returns.or(alsoSafe)).stream().map(escape -> {
+        return escape(step, returns.or(alsoSafe)).stream().map(escape -> {
             List<String> whole =
                     new ArrayList<>(path(passed.id(), Set.of(step), it -> false).orElse(List.of(passed.id(), step)));
             whole.addAll(escape.subList(1, escape.size()));
@@ -144,14 +163,17 @@ final class BypassCheck {
                 .collect(Collectors.toSet());
     }
 
-    /** A request that is denied or given up after a change has got around nothing. */
-    private Set<String> endsAfter(String step) {
+    /** A path to an end, a favourable one if there is any. A request that is denied or given up after a change has got around nothing. */
+    private Optional<List<String>> escape(String step, Predicate<Node> closed) {
         Set<String> ends =
                 index.nodes().stream().filter(Node::isOutcome).map(Node::id).collect(Collectors.toSet());
-        if (reviews.isRequest() && (reviews.isReview(step) || reviews.isCorrection(step))) {
-            ends.retainAll(favourablePath());
+        if (!reviews.isRequest()) {
+            return path(step, ends, closed);
         }
-        return ends;
+        Set<String> favourable = favourablePath();
+        favourable.retainAll(ends);
+        boolean mayGiveUp = reviews.isReview(step) || reviews.isCorrection(step);
+        return path(step, favourable, closed).or(() -> mayGiveUp ? Optional.empty() : path(step, ends, closed));
     }
 
     /** The nodes that are reached if the council approves, and every reviewer chooses the first option. */

@@ -18,7 +18,7 @@ public record FormRole(boolean review, boolean ofRequester, Map<String, String> 
     public static final FormRole NONE = new FormRole(false, false, Map.of(), Set.of());
 
     /**
-     * The roles by form id.
+     * The roles by form id. Requests may share a form and use it differently, so theirs are under a {@link #key}.
      *
      * @param all the files of a release
      * @param own the names of those that the chamber has changed or added
@@ -28,12 +28,19 @@ public record FormRole(boolean review, boolean ofRequester, Map<String, String> 
         Map<String, FormRole> roles = new HashMap<>();
         all.forEach((file, content) -> {
             if (file.endsWith(".bpmn") && own.contains(file)) {
-                new ProcessReviews(file, ConnectedModel.read(content), all, shipped)
-                        .roles()
-                        .forEach(it -> roles.merge(it.getKey(), it.getValue(), FormRole::and));
+                ProcessReviews reviews = new ProcessReviews(file, ConnectedModel.read(content), all, shipped);
+                reviews.roles()
+                        .forEach(it -> roles.merge(
+                                reviews.isRequest() ? key(ModelFiles.id(file), it.getKey()) : it.getKey(),
+                                it.getValue(),
+                                FormRole::and));
             }
         });
         return roles;
+    }
+
+    public static String key(String request, String form) {
+        return request + "/" + form;
     }
 
     /** For a form that several tasks share. */

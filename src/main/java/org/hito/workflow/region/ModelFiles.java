@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 import org.camunda.bpm.model.bpmn.impl.BpmnModelConstants;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
+import org.camunda.bpm.model.bpmn.instance.Process;
 import org.camunda.bpm.model.bpmn.instance.StartEvent;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.springframework.util.StringUtils;
@@ -80,5 +81,13 @@ public final class ModelFiles {
         return files.keySet().stream()
                 .filter(it -> it.endsWith("/" + id + ".bpmn"))
                 .findFirst();
+    }
+
+    /** The name of a model's process, or else its id. */
+    public static String processName(byte[] model) {
+        return ConnectedModel.read(model).getModelElementsByType(Process.class).stream()
+                .map(it -> it.getName() == null ? it.getId() : it.getName())
+                .findFirst()
+                .orElse("");
     }
 }

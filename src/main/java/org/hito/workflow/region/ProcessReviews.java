@@ -16,6 +16,7 @@ import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 import org.camunda.bpm.model.bpmn.instance.CallActivity;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
+import org.hito.form.FieldType;
 import org.hito.form.FormField;
 import org.hito.workflow.region.CustomVariables.Kind;
 import org.hito.workflow.region.CustomVariables.Variable;
@@ -124,6 +125,26 @@ final class ProcessReviews {
                 .anyMatch(it -> order.isBack(id, it));
     }
 
+    /** Whether each member of a group can enter another value for an earlier answer. Theirs replace nothing. */
+    boolean membersRepeat(FlowNode step) {
+        return MemberStep.is(step) && !findRepeated(step).isEmpty();
+    }
+
+    /** Whether the requester does a step that would be a review if somebody else did it. */
+    boolean isDecidedByRequester(FlowNode step) {
+        return isOfRequester(step)
+                && !ModelFiles.formRef(step).equals(startForm)
+                && (isReview(step.getId()) || (!isCorrection(step.getId()) && decides(step)));
+    }
+
+    /** The figures that a step of a request asks for first, and that can be left empty or hidden. */
+    Stream<String> optionalFigures(FlowNode step) {
+        return own.setBy(step.getId()).stream()
+                .filter(it -> isRequest() && it.kind() == Kind.NUMBER && it.nullable())
+                .map(Variable::name)
+                .filter(it -> !edits(step).containsKey(it));
+    }
+
     private Map<String, String> repeated(FlowNode step) {
         return repeated.getOrDefault(step.getId(), Map.of());
     }
@@ -132,11 +153,7 @@ final class ProcessReviews {
         if (!MemberStep.is(step) && !ModelFiles.formRef(step).equals(startForm)) {
             repeated.put(step.getId(), findRepeated(step));
         }
-        boolean decides = !isOfRequester(step)
-                && own.setBy(step.getId()).stream()
-                        .filter(it -> !repeated(step).containsKey(it.name()))
-                        .anyMatch(it -> decides(step.getId(), it));
-        if (decides || ExtensionProperties.isReview(step)) {
+        if ((!isOfRequester(step) && decides(step)) || ExtensionProperties.isReview(step)) {
             reviewForms.put(step.getId(), Set.of(ModelFiles.formRef(step)));
         }
     }
@@ -152,13 +169,15 @@ final class ProcessReviews {
                         .add(it));
     }
 
-    /** Any field of a request's start form can be repeated, and so can a figure, date or text that a condition reads. */
+    /** Any field of a request's start form can be repeated. So can any figure in a request, and a figure, date or text that a condition reads. */
     private Map<String, String> findRepeated(FlowNode step) {
         Map<String, String> origins = new HashMap<>();
         before(step).filter(it -> !isReview(it.getId())).forEach(earlier -> {
             String form = ModelFiles.formRef(earlier);
             fields(earlier)
-                    .filter(it -> form.equals(startForm) || isLimited(earlier, it))
+                    .filter(it -> form.equals(startForm)
+                            || (isRequest() && it.type() == FieldType.NUMBER)
+                            || isLimited(earlier, it))
                     .filter(it -> !form.equals(ModelFiles.formRef(step)))
                     .filter(first -> fields(step).anyMatch(it -> repeats(it, first)))
                     .forEach(it -> origins.putIfAbsent(it.key(), form));
@@ -178,6 +197,12 @@ final class ProcessReviews {
                 && (field.type() == first.type()
                         || choices
                         || (field.type().isText() && first.type().isText()));
+    }
+
+    private boolean decides(FlowNode step) {
+        return own.setBy(step.getId()).stream()
+                .filter(it -> !repeated(step).containsKey(it.name()))
+                .anyMatch(it -> decides(step.getId(), it));
     }
 
     private boolean decides(String step, Variable answer) {

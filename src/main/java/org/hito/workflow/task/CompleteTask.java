@@ -11,6 +11,7 @@ import org.hito.audit.AuditStream;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.StateConflict;
 import org.hito.workflow.engine.Processes;
+import org.hito.workflow.engine.TaskAssignments;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
@@ -32,6 +33,7 @@ public class CompleteTask {
     private final CurrentUser currentUser;
     private final Clock clock;
     private final ApplicationEventPublisher events;
+    private final TaskAssignments assignments;
 
     CompleteTask(
             MyTasks myTasks,
@@ -41,7 +43,8 @@ public class CompleteTask {
             AuditLog auditLog,
             CurrentUser currentUser,
             Clock clock,
-            ApplicationEventPublisher events) {
+            ApplicationEventPublisher events,
+            TaskAssignments assignments) {
         this.myTasks = myTasks;
         this.table = table;
         this.forms = forms;
@@ -50,12 +53,13 @@ public class CompleteTask {
         this.currentUser = currentUser;
         this.clock = clock;
         this.events = events;
+        this.assignments = assignments;
     }
 
     @Transactional
     public void execute(String taskId, @Nullable ObjectNode data) {
         UUID person = currentUser.person();
-        LoadedTask task = myTasks.load(taskId);
+        LoadedTask task = inTurn(myTasks.load(taskId));
         TaskRow row = task.row();
         mustBeOpenFor(person, row);
         TaskForms.PreparedForm preparedForm = forms.prepareForValidation(task);
@@ -71,6 +75,16 @@ public class CompleteTask {
         auditLog.record(entry(row, preparedForm, accepted, now));
         events.publishEvent(new TaskSubmitted(row));
         processes.completeTask(taskId, facts);
+    }
+
+    /** Where completing one task can take another from its holder, the tasks of a record are completed one at a time. */
+    private LoadedTask inTurn(LoadedTask task) {
+        TaskRow row = task.row();
+        if (!assignments.excludesPeople(row.processDefinition(), row.process())) {
+            return task;
+        }
+        table.lockRecord(row.businessKey());
+        return myTasks.load(row.id());
     }
 
     static AuditEntry entry(

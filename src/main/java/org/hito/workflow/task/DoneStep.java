@@ -24,7 +24,7 @@ public record DoneStep(
         Instant at,
         List<FormValue> values,
         boolean outdated,
-        List<ChangedAnswer> changedSince,
+        List<AnswerDifference> changedSince,
         @Nullable String task) {
 
     private static final String BULLET = "• ";
@@ -37,7 +37,7 @@ public record DoneStep(
             Instant at,
             List<FormValue> values,
             @Nullable Boolean outdated,
-            @Nullable List<ChangedAnswer> changedSince,
+            @Nullable List<AnswerDifference> changedSince,
             @Nullable String task) {
         return new DoneStep(
                 title,

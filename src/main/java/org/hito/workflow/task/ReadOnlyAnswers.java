@@ -52,7 +52,9 @@ class ReadOnlyAnswers {
     /** A repeated field that was left empty erases nothing. */
     private boolean sets(FormEntry entry, FormField field) {
         return entry.data().has(field.key())
-                || !roles.of(entry.deployment(), entry.form()).repeated().containsKey(field.key());
+                || !roles.of(entry.deployment(), entry.process(), entry.form())
+                        .repeated()
+                        .containsKey(field.key());
     }
 
     /** Empty if the read-only field cannot show an answer of that type. */

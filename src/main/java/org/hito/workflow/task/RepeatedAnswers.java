@@ -27,7 +27,7 @@ class RepeatedAnswers {
      * again starts with the changes that others have made to it.
      */
     void prefill(ObjectNode initial, DeployedForm form, TaskRow task) {
-        FormRole role = roles.of(form.deployment(), task.form());
+        FormRole role = roles.of(form.deployment(), task.process(), task.form());
         if (role.review()) {
             initial.removeAll();
         }
@@ -43,9 +43,9 @@ class RepeatedAnswers {
     }
 
     /** The sent answers, in which a repeated field that was left out or emptied has its earlier value. */
-    ObjectNode complete(ObjectNode sent, TaskForms.PreparedForm form) {
+    ObjectNode complete(ObjectNode sent, TaskForms.PreparedForm form, TaskRow task) {
         ObjectNode data = sent.deepCopy();
-        FormRole role = roles.of(form.form().deployment(), form.schema().id());
+        FormRole role = roles.of(form.form().deployment(), task.process(), task.form());
         for (String key : role.repeated().keySet()) {
             if (form.initial().has(key) && AnswerHistory.isEmpty(data.path(key))) {
                 data.set(key, form.initial().get(key));

@@ -5,7 +5,7 @@ import java.util.UUID;
 import tools.jackson.databind.JsonNode;
 
 /**
- * An answer that was replaced with another value, as it is stored. {@link ChangedAnswers} puts it into words.
+ * An answer that was replaced with another value, as it is stored. {@link AnswerDifferences} puts it into words.
  *
  * @param deployment holds the version of the form that asked for it
  * @param before a JSON null if it was empty, and likewise {@code after}

@@ -109,6 +109,6 @@ public class Reviews {
     }
 
     private FormRole role(FormEntry entry) {
-        return roles.of(entry.deployment(), entry.form());
+        return roles.of(entry.deployment(), entry.process(), entry.form());
     }
 }

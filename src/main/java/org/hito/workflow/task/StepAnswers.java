@@ -36,7 +36,7 @@ public class StepAnswers {
     private final People people;
     private final MessageSource messages;
     private final Reviews reviews;
-    private final ChangedAnswers changedAnswers;
+    private final AnswerDifferences differences;
 
     StepAnswers(
             FormEntries entries,
@@ -47,7 +47,7 @@ public class StepAnswers {
             People people,
             MessageSource messages,
             Reviews reviews,
-            ChangedAnswers changedAnswers) {
+            AnswerDifferences differences) {
         this.entries = entries;
         this.waived = waived;
         this.forms = forms;
@@ -56,7 +56,7 @@ public class StepAnswers {
         this.people = people;
         this.messages = messages;
         this.reviews = reviews;
-        this.changedAnswers = changedAnswers;
+        this.differences = differences;
     }
 
     /** What those who decide on a record read: the chamber's own steps, and then the waived ones. */
@@ -127,7 +127,7 @@ public class StepAnswers {
                 entry.at(),
                 FormValues.of(schema, entry.data(), id -> Optional.ofNullable(files.get(id)), messages, locale),
                 outdated,
-                changedAnswers.of(
+                differences.of(
                         Objects.requireNonNull(entry.initiative()),
                         outdated ? sinceReview : reviews.replacementsOf(entry, all)),
                 outdated ? entry.task() : null);

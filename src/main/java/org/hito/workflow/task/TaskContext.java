@@ -48,7 +48,7 @@ public class TaskContext implements ReadGrant {
             JsonNode data,
             boolean recent,
             boolean outdated,
-            List<ChangedAnswer> changedSince) {
+            List<AnswerDifference> changedSince) {
 
         /** Identifies the step in a list. Several members may have answered one form. */
         public String cursor() {
@@ -63,7 +63,7 @@ public class TaskContext implements ReadGrant {
     private final TaskForms forms;
     private final CurrentUser currentUser;
     private final Reviews reviews;
-    private final ChangedAnswers changedAnswers;
+    private final AnswerDifferences differences;
     private final FormRoles roles;
 
     TaskContext(
@@ -74,7 +74,7 @@ public class TaskContext implements ReadGrant {
             TaskForms forms,
             CurrentUser currentUser,
             Reviews reviews,
-            ChangedAnswers changedAnswers,
+            AnswerDifferences differences,
             FormRoles roles) {
         this.myTasks = myTasks;
         this.table = table;
@@ -83,7 +83,7 @@ public class TaskContext implements ReadGrant {
         this.forms = forms;
         this.currentUser = currentUser;
         this.reviews = reviews;
-        this.changedAnswers = changedAnswers;
+        this.differences = differences;
         this.roles = roles;
     }
 
@@ -120,10 +120,10 @@ public class TaskContext implements ReadGrant {
     }
 
     /** What has changed since the page of a review was shown with the answers up to this moment. */
-    public List<ChangedAnswer> changedSince(String taskId, Instant shown) {
+    public List<AnswerDifference> changedSince(String taskId, Instant shown) {
         TaskRow task = myTasks.load(taskId).row();
         return isReview(task)
-                ? changedAnswers.of(
+                ? differences.of(
                         Objects.requireNonNull(task.initiative()),
                         reviews.changedSince(shown, entries(task), form -> true))
                 : List.of();

@@ -255,7 +255,7 @@ public class TaskForms {
     public FormSubmission.Accepted accept(TaskRow row, PreparedForm preparedForm, ObjectNode data) {
         return submission.accept(
                 preparedForm.schema(),
-                repeatedAnswers.complete(data, preparedForm),
+                repeatedAnswers.complete(data, preparedForm, row),
                 preparedForm.initial(),
                 row.initiative(),
                 answers -> handler(row.form())

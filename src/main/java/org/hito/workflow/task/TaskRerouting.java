@@ -8,7 +8,6 @@ import org.hito.initiative.TeamChanged;
 import org.hito.platform.scheduling.OnTheHour;
 import org.hito.workflow.assignment.TaskGroups;
 import org.hito.workflow.engine.TaskAssignments;
-import org.hito.workflow.region.TaskAssignment;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
@@ -38,7 +37,7 @@ class TaskRerouting {
     @EventListener
     void on(TaskSubmitted event) {
         TaskRow done = event.task();
-        if (TaskAssignment.isOwn(done.process()) || assignments.separatesPeople(done.processDefinition())) {
+        if (assignments.excludesPeople(done.processDefinition(), done.process())) {
             table.openOf(done.businessKey(), null).stream()
                     .filter(it -> it.partOf().equals(done.partOf()))
                     .forEach(it -> projection.refresh(it.id()));

@@ -21,6 +21,7 @@ import org.hito.initiative.TeamRole;
 import org.hito.workflow.assignment.Assignees;
 import org.hito.workflow.engine.FormRoles;
 import org.hito.workflow.engine.TaskAssignments;
+import org.hito.workflow.region.FormRole;
 import org.hito.workflow.region.RequestModel;
 import org.hito.workflow.region.TaskAssignment;
 import org.hito.workflow.task.TaskRow.Routing;
@@ -97,7 +98,8 @@ class TaskRouter {
         UUID requester = scope.requester();
         if (requester != null && !assignments.of(definition, element, form).isForRequester()) {
             // A step with the requester's form is a correction, which its holder may make again.
-            excluded.addAll(roles.inDefinition(definition, form).ofRequester() ? Set.of(requester) : scope.writers());
+            FormRole role = roles.inDefinition(definition, form);
+            excluded.addAll(role.ofRequester() && !role.review() ? Set.of(requester) : scope.writers());
         }
         assignments
                 .differentFrom(definition, element, form)

@@ -131,6 +131,13 @@ class TaskTable {
                 .optional();
     }
 
+    /** Until the transaction ends. */
+    void lockRecord(String businessKey) {
+        jdbc.sql("SELECT pg_advisory_xact_lock(hashtext('task.record'), hashtext(?))")
+                .param(businessKey)
+                .query(row -> {});
+    }
+
     Optional<TaskRow> lockOpen(String id) {
         return jdbc.sql("SELECT * FROM inbox_task WHERE id = ? AND state = 'OPEN' FOR UPDATE")
                 .param(id)

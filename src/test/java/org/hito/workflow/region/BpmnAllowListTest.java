@@ -94,7 +94,7 @@ class BpmnAllowListTest {
 
     @Test
     void a_harmless_extra_is_one_warning() {
-        for (String model : List.of(withMapping("texto"), MODEL.replace(TASK, TASK + " camunda:formKey='old'"))) {
+        for (String model : List.of(withMapping("texto"), MODEL.replace(TASK, TASK + " camunda:owner='ana'"))) {
             assertThat(faults(model)).extracting(ModelFault::warning).containsExactly(true);
         }
     }

@@ -8,17 +8,21 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import java.util.SortedMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.hito.testing.DrawnRequest;
 import org.hito.workflow.engine.ShippedModels;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that the check reports paths on which changed answers get around a limit or a review, and no others. */
 class BypassCheckTest {
 
     private static final String READ_ONLY_AMOUNT = AMOUNT.replace("}", ",'readonly':true}");
+
+    private static final String PRICE = AMOUNT.replace("amount", "price");
 
     private final DrawnRequest request = new DrawnRequest("buy").end("Yes").end("No");
 
@@ -97,6 +101,48 @@ class BypassCheckTest {
                 .flows("Correct > Again", "Again > No : amount == 0", "Again > Boss");
 
         assertThat(bypasses(request)).isEmpty();
+    }
+
+    @Test
+    void aFigureThatNoLimitReadsCanAlsoBeChangedAfterItsReview() {
+        request.task("Quote", "secretary", PRICE)
+                .review("Boss", "director")
+                .task("Pay", "requester", PRICE)
+                .flows("Start > Quote", "Quote > Boss", "Boss? > No", "Boss? > Pay : boss == 'APPROVE'", "Pay > Yes");
+
+        assertThat(bypasses(request))
+                .extracting(ModelFault::element, ModelFault::key)
+                .containsExactly(tuple("Pay", "bypass-review"));
+    }
+
+    @Test
+    void membersWhoCanEnterAnotherAmountAreReported() {
+        request.review("Boss", "director")
+                .task("Each", "professional", AMOUNT)
+                .forEachMember("Each")
+                .flows("Start > Boss", "Boss? > No", "Boss? > Each : boss == 'APPROVE'", "Each > Yes");
+
+        assertThat(bypasses(request)).extracting(ModelFault::key).containsExactly("bypass-members");
+    }
+
+    @Test
+    void aReviewByTheRequesterIsReported() {
+        request.review("Self", "requester").flows("Start > Self", "Self? > No", "Self? > Yes : self == 'APPROVE'");
+
+        assertThat(bypasses(request)).extracting(ModelFault::key).containsExactly("bypass-requester");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"price > 5, bypass-empty", "price == null or price > 5, ''"})
+    void anOptionalFigureIsReportedUnlessTheLimitProvidesForIt(String limit, String keys) {
+        request.task("Quote", "secretary", PRICE)
+                .gateway("Limit")
+                .vote("Vote")
+                .flows("Start > Quote", "Quote > Limit", "Limit > Yes", "Limit > Vote : " + limit)
+                .flows("Vote? > Yes : councilApproved", "Vote? > No");
+
+        assertThat(bypasses(request).stream().map(ModelFault::key).collect(Collectors.joining()))
+                .isEqualTo(keys);
     }
 
     static IntStream seeds() {

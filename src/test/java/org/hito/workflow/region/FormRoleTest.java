@@ -3,6 +3,7 @@ package org.hito.workflow.region;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.hito.testing.DrawnRequest.AMOUNT;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -31,8 +32,8 @@ class FormRoleTest {
                 .flows("Start > Back", "Back? > Deny : back == 'APPROVE'", "Back? > Correct", "Correct > Back")
                 .flows("Deny? > Sign : deny == 'APPROVE'", "Deny? > No", "Sign > Pay", "Pay > Yes");
 
-        assertThat(reviews(request.files())).containsExactly("buy-back", "buy-deny", "buy-sign");
-        assertThat(roles(request.files()).get("buy-deny").later()).containsExactlyInAnyOrder("buy-sign", "buy-pay");
+        assertThat(reviews(request.files())).containsExactly("buy/buy-back", "buy/buy-deny", "buy/buy-sign");
+        assertThat(roles(request.files()).get("buy/buy-deny").later()).containsExactlyInAnyOrder("buy-sign", "buy-pay");
     }
 
     @Test
@@ -43,9 +44,24 @@ class FormRoleTest {
                 .flows("Start > Quote", "Quote > Limit", "Limit > Boss : price > 5", "Limit > Yes")
                 .flows("Boss? > Yes : boss == 'APPROVE'", "Boss? > No");
 
-        assertThat(reviews(request.files())).containsExactly("buy-boss");
-        assertThat(roles(request.files()).get("buy-boss").repeated())
+        assertThat(reviews(request.files())).containsExactly("buy/buy-boss");
+        assertThat(roles(request.files()).get("buy/buy-boss").repeated())
                 .isEqualTo(Map.of("price", "buy-quote", "amount", "buy-start"));
+    }
+
+    @Test
+    void aSharedFormIsAReviewOnlyInTheRequestThatDecidesWithIt() {
+        request.review("Boss", "director").flows("Start > Boss", "Boss? > Yes : boss == 'APPROVE'", "Boss? > No");
+        SortedMap<String, byte[]> files = request.files();
+        DrawnRequest other =
+                new DrawnRequest("lend").task("Note", "requester").end("Yes").flows("Start > Note", "Note > Yes");
+        files.putAll(other.files());
+        files.put(
+                other.file(),
+                other.texts().get(other.file()).replace("lend-note", "buy-boss").getBytes(StandardCharsets.UTF_8));
+
+        assertThat(reviews(files)).containsExactly("buy/buy-boss");
+        assertThat(roles(files).get("buy/buy-boss").ofRequester()).isFalse();
     }
 
     @ParameterizedTest

@@ -48,7 +48,9 @@ class RequestCheckTest {
         request.connect(reminder, request.add(EndEvent.class));
 
         assertThat(new RegionModels(ShippedModels.files(), request.files()).faults())
-                .isEmpty();
+                .as("only a notice, because the amount is optional")
+                .extracting(ModelFault::key)
+                .containsExactly("bypass-empty");
     }
 
     @ParameterizedTest

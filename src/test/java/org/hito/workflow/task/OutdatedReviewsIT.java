@@ -10,12 +10,12 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.hito.testing.ChangedProcess;
 import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.modelling.editor.GuidedEditor;
 import org.hito.testing.Answer;
 import org.hito.testing.AtDepth;
+import org.hito.testing.ChangedProcess;
 import org.hito.testing.Depth;
 import org.hito.testing.ReleaseTestBase;
 import org.junit.jupiter.api.BeforeEach;
@@ -169,10 +169,13 @@ class OutdatedReviewsIT extends ReleaseTestBase {
             creation.council(stage, Vote.APPROVE);
         }
         changeAfterReview("year");
-        String year = home + "/years/" + read(stage.director(), "/api" + home + "/years").at("/items/0/year");
+        String year = home + "/years/"
+                + read(stage.director(), "/api" + home + "/years").at("/items/0/year");
         assertThat(page(stage.director(), year)).contains("Revisión desactualizada", "/ask-again");
         creation.workUntilNothingWaits(stage);
-        assertThat(page(creation.chair(stage), creation.openRound(stage).item().papers().get(0).href()))
+        assertThat(page(
+                        creation.chair(stage),
+                        creation.openRound(stage).item().papers().get(0).href()))
                 .contains("Antes: Uno", "Después: Noventa");
         creation.council(stage, Vote.APPROVE);
         assertThat(page(stage.director(), year)).doesNotContain("/ask-again");

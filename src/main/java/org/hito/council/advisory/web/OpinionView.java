@@ -11,7 +11,7 @@ import org.hito.council.item.ItemDocument;
 import org.hito.council.round.web.RoundView;
 import org.hito.initiative.Phase;
 import org.hito.platform.AsOfTime;
-import org.hito.workflow.task.ChangedAnswer;
+import org.hito.workflow.task.AnswerDifference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +41,7 @@ public record OpinionView(
         List<AdviserView> advisers,
         List<String> missing,
         boolean outdated,
-        List<ChangedAnswer> changedSince,
+        List<AnswerDifference> changedSince,
         List<String> may) {
 
     /** @param opinion null while none is given */

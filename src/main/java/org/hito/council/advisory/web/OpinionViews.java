@@ -25,7 +25,7 @@ import org.hito.initiative.Initiatives;
 import org.hito.platform.AsOfTime;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.PageOf;
-import org.hito.workflow.task.ChangedAnswer;
+import org.hito.workflow.task.AnswerDifference;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -91,7 +91,7 @@ public class OpinionViews implements ApiView<OpinionContext, OpinionView> {
                 .map(Adviser::person)
                 .collect(Collectors.toSet()));
         Map<UUID, Integer> heads = consultations.adviserCounts(requests);
-        Map<UUID, List<ChangedAnswer>> changes = outdated.visibleChanges(requests);
+        Map<UUID, List<AnswerDifference>> changes = outdated.visibleChanges(requests);
         return requests.stream()
                 .map(it -> view(
                         it,
@@ -116,7 +116,7 @@ public class OpinionViews implements ApiView<OpinionContext, OpinionView> {
             RoundView.Named initiative,
             int asked,
             Map<UUID, PersonView> known,
-            List<ChangedAnswer> changes,
+            List<AnswerDifference> changes,
             List<String> may) {
         OpinionRequest.End end = request.end();
         return new OpinionView(

@@ -17,7 +17,7 @@ import org.hito.form.HtmlFormDecoder;
 import org.hito.platform.ProblemException;
 import org.hito.platform.idempotency.Idempotency;
 import org.hito.workflow.engine.ModelFailure;
-import org.hito.workflow.task.ChangedAnswer;
+import org.hito.workflow.task.AnswerDifference;
 import org.hito.workflow.task.CompleteTask;
 import org.hito.workflow.task.HandleTask;
 import org.hito.workflow.task.MyTasks;
@@ -126,7 +126,7 @@ class TaskPages {
                 flash.addFlashAttribute("notice", "inbox.draft.saved");
                 return "redirect:/tasks/" + id;
             }
-            List<ChangedAnswer> unseen = reviewed == null ? List.of() : context.changedSince(id, reviewed);
+            List<AnswerDifference> unseen = reviewed == null ? List.of() : context.changedSince(id, reviewed);
             if (!unseen.isEmpty()) {
                 response.setStatus(HttpStatus.CONFLICT.value());
                 model.addAttribute("unseen", unseen);

@@ -23,7 +23,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Formats replaced answers with their labels and authors, in the current language. Callers check who may read them. */
 @Component
-public class ChangedAnswers {
+public class AnswerDifferences {
 
     private final DeployedForms forms;
     private final FormTextSource texts;
@@ -31,7 +31,7 @@ public class ChangedAnswers {
     private final People people;
     private final MessageSource messages;
 
-    ChangedAnswers(
+    AnswerDifferences(
             DeployedForms forms, FormTextSource texts, Documents documents, People people, MessageSource messages) {
         this.forms = forms;
         this.texts = texts;
@@ -40,7 +40,7 @@ public class ChangedAnswers {
         this.messages = messages;
     }
 
-    public List<ChangedAnswer> of(UUID initiative, List<ReplacedAnswer> answers) {
+    public List<AnswerDifference> of(UUID initiative, List<ReplacedAnswer> answers) {
         if (answers.isEmpty()) {
             return List.of();
         }
@@ -56,12 +56,12 @@ public class ChangedAnswers {
                 .toList();
     }
 
-    private ChangedAnswer of(UUID initiative, ReplacedAnswer answer, String author) {
+    private AnswerDifference of(UUID initiative, ReplacedAnswer answer, String author) {
         DeployedForms.DeployedForm form = forms.in(answer.deployment(), answer.form());
         FormSchema schema = form.schema().localised(texts.of(form, LocaleContextHolder.getLocale()));
         List<String> before = lines(initiative, schema, answer, answer.before());
         List<String> after = lines(initiative, schema, answer, answer.after());
-        return new ChangedAnswer(
+        return new AnswerDifference(
                 schema.title(),
                 schema.field(answer.key()).map(FormField::label).orElse(answer.key()),
                 difference(before, after),

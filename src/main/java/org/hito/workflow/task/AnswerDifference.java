@@ -10,12 +10,12 @@ import org.jspecify.annotations.Nullable;
  * @param before empty if there was no answer, and null if the user may not read it; likewise {@code after}
  * @param author who gave the new value
  */
-public record ChangedAnswer(
+public record AnswerDifference(
         String step, String question, @Nullable String before, @Nullable String after, String author, Instant at) {
 
     /** For readers who were never shown the work in progress. */
-    public ChangedAnswer withoutValues() {
-        return new ChangedAnswer(step, question, null, null, author, at);
+    public AnswerDifference withoutValues() {
+        return new AnswerDifference(step, question, null, null, author, at);
     }
 
     /** As plain text, such as "Amount: 1,000 → 9,000 (Ana)". */
