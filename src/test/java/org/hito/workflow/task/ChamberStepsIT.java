@@ -47,7 +47,6 @@ import org.springframework.test.context.event.ApplicationEvents;
 import org.springframework.test.context.event.RecordApplicationEvents;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Tests that the tasks, assignees, due dates and reminders that a chamber adds to a BPMN model work as modelled. */
 @RecordApplicationEvents
@@ -68,9 +67,6 @@ class ChamberStepsIT extends ReleaseTestBase {
 
     @Autowired
     TaskOperations taskList;
-
-    @Autowired
-    FormCommands commands;
 
     @Autowired
     FrozenDossiers dossiers;
@@ -377,16 +373,6 @@ class ChamberStepsIT extends ReleaseTestBase {
     private String lastSubmission(Stage stage) {
         return "/initiatives/" + stage.initiative() + "/history/"
                 + (creation.trail(stage).lastIndexOf("task.submitted") + 1);
-    }
-
-    private void proposeProject(Stage stage) {
-        ObjectNode answers = creation.as(
-                stage.director(),
-                () -> creation.inTransaction(() -> {
-                    TaskForms.PreparedForm form = commands.form("propose-project", stage.initiative(), true);
-                    return stage.client().answer(form.schema(), form.initial());
-                }));
-        api(stage.director(), 201, data(post("/api/initiatives/" + stage.initiative() + "/projects"), answers));
     }
 
     /** Runs an element's timers until none is left, and returns the days on which they fired, counted from the start. */
