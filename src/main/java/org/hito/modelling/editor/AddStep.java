@@ -60,7 +60,7 @@ class AddStep implements GuidedChange {
     public List<Item> items(DraftFile file) {
         ProcessGraph graph = texts.graph(file);
         return editableSteps.predecessors(file, graph).stream()
-                .map(it -> editableSteps.item(graph, it))
+                .map(it -> editableSteps.place(graph, it))
                 .toList();
     }
 

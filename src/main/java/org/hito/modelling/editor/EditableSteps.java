@@ -1,6 +1,8 @@
 package org.hito.modelling.editor;
 
 import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
 import org.hito.form.FormField;
 import org.hito.workflow.region.ModelFiles;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -21,6 +23,21 @@ class EditableSteps {
         String name = graph.name(node).in(LocaleContextHolder.getLocale());
         String unnamed = ProcessGraph.is(node, "exclusiveGateway") ? texts.message("all-approvals") : ModelXml.id(node);
         return new GuidedChange.Item(ModelXml.id(node), name.isBlank() ? unnamed : name, "");
+    }
+
+    /** A node as the place for a step to follow. It names the conditions that the step would take over. */
+    GuidedChange.Item place(ProcessGraph graph, Element node) {
+        Locale locale = LocaleContextHolder.getLocale();
+        GuidedChange.Item item = item(graph, node);
+        String conditions = ConditionalBranches.around(graph, node).stream()
+                .map(it -> (graph.name(graph.source(it)).in(locale) + " "
+                                + graph.name(it).in(locale))
+                        .strip())
+                .filter(it -> !it.isEmpty())
+                .collect(Collectors.joining("; "));
+        return conditions.isEmpty()
+                ? item
+                : new GuidedChange.Item(item.element(), texts.message("only-if", item.label(), conditions), "");
     }
 
     /** The nodes that a new step can follow. */

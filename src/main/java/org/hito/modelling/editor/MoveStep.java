@@ -55,7 +55,7 @@ class MoveStep implements GuidedChange {
         ProcessGraph graph = texts.graph(file);
         StepBlock block = StepBlock.of(graph, graph.node(task)).orElseThrow();
         List<FormOption> options = destinations(file, block, editableSteps.predecessors(file, graph))
-                .map(it -> editableSteps.item(graph, it))
+                .map(it -> editableSteps.place(graph, it))
                 .map(it -> new FormOption(it.element(), it.label()))
                 .toList();
         return new Prompt(texts.editorForm("move").withChoice("after", options), JsonNodeFactory.instance.objectNode());

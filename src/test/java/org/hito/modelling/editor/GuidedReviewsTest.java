@@ -2,10 +2,12 @@ package org.hito.modelling.editor;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import java.util.List;
 import java.util.Map;
 import org.hito.form.FormField;
+import org.hito.form.FormOption;
 import org.hito.workflow.engine.ModelChecks;
 import org.hito.workflow.region.ModelFault;
 import org.junit.jupiter.api.BeforeEach;
@@ -47,6 +49,19 @@ class GuidedReviewsTest {
         editor.apply("remove", request, "UserTask_Review", "{}");
         assertThat(faults()).isEmpty();
         assertThat(RequestRestart.shortcuts(graph())).isEmpty();
+    }
+
+    @Test
+    void aPlaceBehindALimitSaysSo() {
+        request = editor.createRequest(
+                "{name:'Viaje',starters:['professional'],review:'ALWAYS',who:'director',vote:'ABOVE',voteLimit:20}");
+
+        assertThat(editor.form("move", request, "UserTask_Review")
+                        .field("after")
+                        .orElseThrow()
+                        .options())
+                .extracting(FormOption::value, it -> it.label().endsWith("? > 20)"))
+                .containsExactly(tuple("CallActivity_Vote", true), tuple("Gateway_AfterVote", false));
     }
 
     @Test
