@@ -87,7 +87,7 @@ public record FormField(
                 .collect(Collectors.joining(" … "));
     }
 
-    /** Whether the field is hidden, given these answers on its level. */
+    /** Whether the field is hidden, given these answers on its level. A missing answer is null, so use {@link FormSchema#withoutHidden} for texts. */
     public boolean isHiddenBy(ObjectNode answers) {
         return hide.filter(it -> it.hides(answers, answers.objectNode())).isPresent();
     }

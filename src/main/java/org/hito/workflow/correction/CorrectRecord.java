@@ -74,9 +74,10 @@ public class CorrectRecord
             ObjectNode data = form.initial().deepCopy();
             form.schema().fields().stream().filter(FormField::readonly).forEach(it -> data.remove(it.key()));
             changes.forEachEntry((key, value) -> data.set(aliases.getOrDefault(key, key), value));
-            FormField.flatten(form.schema().fields()).stream()
-                    .filter(it -> !changes.has(it.key()) && it.isHiddenBy(data))
-                    .forEach(it -> data.remove(it.key()));
+            ObjectNode shown = form.schema().withoutHidden(data, form.initial());
+            data.remove(data.propertyNames().stream()
+                    .filter(it -> !changes.has(it) && !shown.has(it))
+                    .toList());
             return data.removeNulls();
         }
 
