@@ -1,6 +1,7 @@
 package org.hito.modelling.release;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.hito.workflow.region.ModelFault;
 import org.hito.workflow.region.ModelFiles;
@@ -25,19 +26,16 @@ public class Bypasses {
     }
 
     public List<Bypass> of(ModelRelease release) {
-        return releases.problems(release).stream()
-                .filter(ModelFault::isBypass)
+        List<ModelFault> found =
+                releases.problems(release).stream().filter(ModelFault::isBypass).toList();
+        Map<String, byte[]> files = found.isEmpty() ? Map.of() : releases.ownFiles(release.id());
+        return found.stream()
                 .map(it -> new Bypass(
                         it.file(),
-                        name(release, it.file()),
+                        ModelFiles.processName(Objects.requireNonNull(files.get(it.file()))),
                         it.element(),
                         it.message(LocaleContextHolder.getLocale()),
                         it.path()))
                 .toList();
-    }
-
-    private String name(ModelRelease release, String file) {
-        return ModelFiles.processName(
-                Objects.requireNonNull(releases.ownFiles(release.id()).get(file)));
     }
 }
