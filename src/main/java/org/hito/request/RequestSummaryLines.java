@@ -1,7 +1,11 @@
 package org.hito.request;
 
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.hito.form.FormValue;
 import org.hito.workflow.task.DoneStep;
@@ -14,8 +18,13 @@ final class RequestSummaryLines {
 
     private RequestSummaryLines() {}
 
-    /** Every number, because one of them is the amount, and the first of the other answers. */
-    static List<String> of(DoneStep startForm) {
+    /**
+     * Every number, because one of them is the amount, and the first of the start form's other answers.
+     *
+     * @param startForm with its current answers
+     * @param steps the latest answers to each form, which may add a figure such as a quoted price
+     */
+    static List<String> of(DoneStep startForm, List<DoneStep> steps) {
         List<String> lines = new ArrayList<>();
         int others = 0;
         for (FormValue value : flatten(startForm.values()).toList()) {
@@ -25,7 +34,19 @@ final class RequestSummaryLines {
                 }
             }
         }
+        lines.addAll(laterFigures(startForm, steps));
         return lines;
+    }
+
+    private static Collection<String> laterFigures(DoneStep startForm, List<DoneStep> steps) {
+        Map<String, String> figures = new LinkedHashMap<>();
+        steps.stream()
+                .sorted(Comparator.comparing(DoneStep::at))
+                .flatMap(it -> flatten(it.values()))
+                .filter(it -> it.kind() == FormValue.Kind.NUMBER)
+                .forEach(it -> DoneStep.pairs(it).forEach(line -> figures.put(it.path(), oneLine(line))));
+        flatten(startForm.values()).forEach(it -> figures.remove(it.path()));
+        return figures.values();
     }
 
     /** So that typed text cannot pass for a line that Hito wrote. */

@@ -15,11 +15,7 @@ import org.hito.identity.PersonView;
 import org.hito.platform.NotFound;
 import org.hito.workflow.engine.Models;
 import org.hito.workflow.task.AnswerDifference;
-import org.hito.workflow.task.AnswerDifferences;
 import org.hito.workflow.task.DoneStep;
-import org.hito.workflow.task.FormEntries;
-import org.hito.workflow.task.FormEntry;
-import org.hito.workflow.task.Reviews;
 import org.hito.workflow.task.StepAnswers;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -111,9 +107,7 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
     private final People people;
     private final Commands commands;
     private final RequestHolders holders;
-    private final Reviews reviews;
-    private final FormEntries entries;
-    private final AnswerDifferences differences;
+    private final SubmittedRequests submitted;
 
     RequestViews(
             Requests requests,
@@ -124,9 +118,7 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
             People people,
             Commands commands,
             RequestHolders holders,
-            Reviews reviews,
-            FormEntries entries,
-            AnswerDifferences differences) {
+            SubmittedRequests submitted) {
         this.requests = requests;
         this.answers = answers;
         this.documents = documents;
@@ -135,9 +127,7 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
         this.people = people;
         this.commands = commands;
         this.holders = holders;
-        this.reviews = reviews;
-        this.entries = entries;
-        this.differences = differences;
+        this.submitted = submitted;
     }
 
     public List<RequestSummary> summaries(List<Request> found) {
@@ -198,15 +188,9 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
 
     /** The council reads only what was put to it, so it learns which answers have changed but not their new values. */
     private RequestVote vote(Request request, RequestVotes.Vote vote, boolean follows) {
-        List<FormEntry> all = entries.about(request.id().toString());
-        List<AnswerDifference> changes =
-                differences
-                        .of(
-                                request.initiative(),
-                                reviews.changedSince(vote.paper().at(), all, form -> true))
-                        .stream()
-                        .map(it -> follows ? it : it.withoutValues())
-                        .toList();
+        List<AnswerDifference> changes = submitted.changedSince(request.initiative(), vote.paper()).stream()
+                .map(it -> follows ? it : it.withoutValues())
+                .toList();
         return new RequestVote(
                 vote.paper().number(),
                 votes.isReadable(vote) ? vote.round().id() : null,

@@ -66,8 +66,8 @@ class RequesterNotifier {
                 RequestRecords.ENDED,
                 Map.of("reference", request.reference(), "outcome", outcome, "path", request.path()),
                 request.initiative());
-        List<String> asked =
-                RequestSummaryLines.of(answers.currentStart(request.id().toString()));
+        String key = request.id().toString();
+        List<String> asked = RequestSummaryLines.of(answers.currentStart(key), answers.about(key));
         events.publishEvent(new ColleaguesAddressed(
                 RequestRecords.ENDED,
                 request.initiative(),

@@ -92,11 +92,14 @@ public class SubmitRequestToCouncil implements TitleTemplates {
         return item;
     }
 
-    /** The question, the current answers to the start form, who changed any of them, and the reviews that are outdated. */
+    /** The question, the current answers and figures, who changed any of them, and the reviews that are outdated. */
     private String summary(String question, DoneStep startForm, List<DoneStep> steps) {
         List<String> lines = new ArrayList<>(List.of(question, startForm.title() + " (" + startForm.author() + ")"));
-        RequestSummaryLines.of(startForm).forEach(it -> lines.add(FrozenText.BULLET + it));
-        startForm.changedSince().forEach(it -> lines.add(text(CHANGED, it.line())));
+        RequestSummaryLines.of(startForm, steps).forEach(it -> lines.add(FrozenText.BULLET + it));
+        steps.stream()
+                .filter(it -> !it.outdated())
+                .flatMap(it -> it.changedSince().stream())
+                .forEach(it -> lines.add(text(CHANGED, it.line())));
         steps.stream().filter(DoneStep::outdated).forEach(it -> lines.add(text(OUTDATED, it.title())));
         lines.add(text(EFFECT));
         return lines.stream().map(RequestSummaryLines::oneLine).collect(Collectors.joining("\n"));

@@ -18,6 +18,7 @@ import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
+import org.hito.council.item.FrozenText;
 import org.hito.council.round.Round;
 import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationScene.Stage;
@@ -59,7 +60,7 @@ class RequestApprovalsTest extends ReleaseTestBase {
     protected void restoreStandardRelease() {
         if (!releases.ownFiles(releases.active().id()).containsKey(shortcut().file())) {
             Map<String, String> files = new TreeMap<>();
-            Stream.of(shortcut(), editable(), fourEyes(), parallel()).forEach(it -> files.putAll(it.texts()));
+            Stream.of(shortcut(), editable(), fourEyes(), parallel(), quoted()).forEach(it -> files.putAll(it.texts()));
             files.putAll(guidedWithOldFlaw());
             activate(files);
         }
@@ -94,6 +95,19 @@ class RequestApprovalsTest extends ReleaseTestBase {
                 .flows("Start > Boss", "Boss? > Correct", "Boss? > Limit : boss == 'APPROVE'", "Correct > Boss")
                 .flows("Limit > Yes", "Limit > Vote : amount > 5000000")
                 .flows("Vote? > No", "Vote? > Yes : councilApproved");
+    }
+
+    /** The price is first entered in a review, and can be changed after the vote. */
+    private static DrawnRequest quoted() {
+        String price = "{'type':'number','key':'price','label':'Precio','decimalDigits':0}";
+        return new DrawnRequest("quoted")
+                .review("Boss", "director", price)
+                .vote("Vote")
+                .task("Pay", "professional", price)
+                .end("Yes")
+                .end("No")
+                .flows("Start > Boss", "Boss? > No", "Boss? > Vote : boss == 'APPROVE'")
+                .flows("Vote? > No", "Vote? > Pay : councilApproved", "Pay > Yes");
     }
 
     private static DrawnRequest fourEyes() {
@@ -211,6 +225,39 @@ class RequestApprovalsTest extends ReleaseTestBase {
     }
 
     @Test
+    void aPriceThatIsRaisedAfterTheVoteOutdatesItsReviewAndTheVoteOnItsOwnPage() {
+        String path = start(secretary, "quoted", SMALL);
+        complete(director, "quoted-boss", Map.of("boss", "APPROVE", "price", 2_000_000));
+        Round round = creation.openRound(stage);
+        assertThat(FrozenText.firstList(round.item().text())).endsWith("Precio: 2.000.000");
+        creation.council(stage, Vote.APPROVE);
+        assertThat(form(requester, "quoted-pay").at("/data/price").asInt()).isEqualTo(2_000_000);
+
+        complete(requester, "quoted-pay", Map.of("price", LARGE));
+
+        UUID chair = creation.chair(stage);
+        assertThat(outdatedSteps(secretary, path)).containsExactly("Boss");
+        assertThat(read(chair, "/api/rounds/" + round.id()).path("outdated").asBoolean())
+                .isTrue();
+        assertThat(page(chair, "/rounds/" + round.id()))
+                .contains("Votación desactualizada")
+                .doesNotContain("90.000.000");
+    }
+
+    @Test
+    void aSecretaryRecordsNoVotesByPhoneOnHerOwnRequest() {
+        start(secretary, "editable", LARGE);
+        complete(director, "editable-boss", Map.of("boss", "APPROVE"));
+        Round round = creation.openRound(stage);
+        String votes = "/api/rounds/" + round.id() + "/phoned-votes";
+        Map<String, Object> vote = Map.of("seat", round.roll().get(0).seat(), "vote", "APPROVE");
+
+        assertThat(send(403, secretary, votes, vote).toString()).contains("presentó o corrigió esta solicitud");
+
+        send(200, join("SECRETARY"), votes, vote);
+    }
+
+    @Test
     void onePersonCannotDoTwoStepsThatNeedDifferentPeopleInEitherOrder() {
         String path = start(requester, "four-eyes", SMALL);
         String first = taskId(director, "four-eyes-first");
@@ -323,7 +370,7 @@ class RequestApprovalsTest extends ReleaseTestBase {
 
         assertThat(draft.path("problems")).isEmpty();
         assertThat(draft.path("warnings").findValuesAsString("file"))
-                .containsExactly(shortcut().file());
+                .containsExactly(quoted().file(), shortcut().file());
         send(409, admin, "/api/model-releases/" + draft.path("id").asString() + "/restart-requests", Map.of());
     }
 

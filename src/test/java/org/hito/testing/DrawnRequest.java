@@ -20,6 +20,7 @@ import org.springframework.web.util.HtmlUtils;
 public final class DrawnRequest {
 
     public static final String AMOUNT = "{'type':'number','key':'amount','label':'Valor','decimalDigits':0}";
+    private static final String REQUIRED_AMOUNT = AMOUNT.replace("}", ",'validate':{'required':true}}");
     private static final String PURPOSE =
             "{'type':'textfield','key':'purpose','label':'Propósito','validate':{'required':true}}";
 
@@ -30,8 +31,14 @@ public final class DrawnRequest {
 
     public DrawnRequest(String id) {
         this.id = id;
-        form("Start", PURPOSE, AMOUNT.replace("}", ",'validate':{'required':true}}"));
+        form("Start", PURPOSE, REQUIRED_AMOUNT);
         add("<startEvent id='Start' camunda:initiator='starter' camunda:formRef='%s'/>", formOf("Start"));
+    }
+
+    /** The start form also has this field. */
+    public DrawnRequest asking(String field) {
+        form("Start", PURPOSE, REQUIRED_AMOUNT, field);
+        return this;
     }
 
     public String formOf(String step) {

@@ -17,12 +17,12 @@ class ItemAuthors {
 
     private final Initiatives initiatives;
     private final ObjectProvider<AuthorsOfProject> projects;
-    private final ObjectProvider<AuthorsOfRequest> requests;
+    private final ObjectProvider<RequestOfItem> requests;
 
     ItemAuthors(
             Initiatives initiatives,
             ObjectProvider<AuthorsOfProject> projects,
-            ObjectProvider<AuthorsOfRequest> requests) {
+            ObjectProvider<RequestOfItem> requests) {
         this.initiatives = initiatives;
         this.projects = projects;
         this.requests = requests;
@@ -38,9 +38,7 @@ class ItemAuthors {
         if (project != null) {
             projects.forEach(it -> authors.addAll(it.authorsOf(project)));
         }
-        if (item.aboutRequest()) {
-            requests.forEach(it -> authors.addAll(it.authorsOf(item)));
-        }
+        authors.addAll(requests.getObject().authors(item));
         return authors;
     }
 }

@@ -7,6 +7,7 @@ import org.hito.command.None;
 import org.hito.command.Redirect;
 import org.hito.council.rule.Outcome;
 import org.hito.council.rule.Vote;
+import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 
@@ -22,15 +23,21 @@ public class ProposeConsent implements ButtonCommand<RoundContext, None> {
 
     private final Consent consent;
     private final SessionLookup session;
+    private final RequestOfItem requests;
 
-    ProposeConsent(Consent consent, SessionLookup session) {
+    ProposeConsent(Consent consent, SessionLookup session, RequestOfItem requests) {
         this.consent = consent;
         this.session = session;
+        this.requests = requests;
     }
 
     @Override
     public Permission permission(RoundContext context) {
-        return context.asChair();
+        return context.asChair()
+                .unless(
+                        requests.authors(context.round().item())
+                                .contains(context.reader().person()),
+                        () -> new NotAllowed("problem.own-request-votes"));
     }
 
     /** Nobody has voted against the point, and enough members are present to approve it. */

@@ -14,6 +14,7 @@ import org.hito.command.None;
 import org.hito.council.round.CouncilAuditWriter;
 import org.hito.council.round.PhonedVotes;
 import org.hito.council.round.PhonedVotes.PhonedVote;
+import org.hito.council.round.RequestOfItem;
 import org.hito.council.round.RollSeat;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundAccess;
@@ -56,6 +57,7 @@ class RecordPhonedVote
     private final CouncilAuditWriter auditLog;
     private final InAppNotifications inAppNotifications;
     private final PhonedVotesOfRound phoned;
+    private final RequestOfItem requests;
 
     RecordPhonedVote(
             RoundAccess access,
@@ -63,23 +65,30 @@ class RecordPhonedVote
             PhonedVotes votes,
             CouncilAuditWriter auditLog,
             InAppNotifications inAppNotifications,
-            PhonedVotesOfRound phoned) {
+            PhonedVotesOfRound phoned,
+            RequestOfItem requests) {
         this.access = access;
         this.sessions = sessions;
         this.votes = votes;
         this.auditLog = auditLog;
         this.inAppNotifications = inAppNotifications;
         this.phoned = phoned;
+        this.requests = requests;
     }
 
-    /** A person who votes in the round may not record the votes of others. */
+    /** A person who votes in the round may not record the votes of others, and nobody records those on their own request. */
     @Override
     public Permission permission(RoundContext context) {
         return Permission.granted()
                 .unless(
                         isOpenInWriting(context)
                                 && !mayRecord(context.round(), context.reader().person()),
-                        () -> new NotAllowed("problem.secretary-writes-votes"));
+                        () -> new NotAllowed("problem.secretary-writes-votes"))
+                .unless(
+                        isOpenInWriting(context)
+                                && requests.authors(context.round().item())
+                                        .contains(context.reader().person()),
+                        () -> new NotAllowed("problem.own-request-votes"));
     }
 
     @Override

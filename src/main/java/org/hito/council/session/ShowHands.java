@@ -6,10 +6,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import org.hito.council.round.CastBallot.BallotContent;
+import org.hito.council.round.RequestOfItem;
 import org.hito.council.round.RollSeat;
 import org.hito.council.round.Round;
 import org.hito.council.round.SessionRounds;
 import org.hito.platform.CurrentUser;
+import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
@@ -29,13 +31,21 @@ public class ShowHands {
     private final SessionRounds rounds;
     private final CurrentUser currentUser;
     private final Clock clock;
+    private final RequestOfItem requests;
 
-    ShowHands(SessionAccess access, SessionWriter writer, SessionRounds rounds, CurrentUser currentUser, Clock clock) {
+    ShowHands(
+            SessionAccess access,
+            SessionWriter writer,
+            SessionRounds rounds,
+            CurrentUser currentUser,
+            Clock clock,
+            RequestOfItem requests) {
         this.access = access;
         this.writer = writer;
         this.rounds = rounds;
         this.currentUser = currentUser;
         this.clock = clock;
+        this.requests = requests;
     }
 
     public record Hand(UUID seat, BallotContent said) {}
@@ -46,7 +56,13 @@ public class ShowHands {
                 .and(context.open())
                 .and(context.initiativeActive())
                 .unless(context.point().heard(), () -> new StateConflict("problem.point-heard"))
-                .unless(context.standing().secret(), () -> new StateConflict("problem.secret-vote"));
+                .unless(context.standing().secret(), () -> new StateConflict("problem.secret-vote"))
+                .unless(isOwnRequest(context.standing()), () -> new NotAllowed("problem.own-request-votes"));
+    }
+
+    private boolean isOwnRequest(SessionRoles roles) {
+        Round round = roles.voting();
+        return round != null && requests.authors(round.item()).contains(roles.person());
     }
 
     @Transactional

@@ -13,7 +13,6 @@ import org.hito.platform.WorkingDays;
 import org.hito.request.Request;
 import org.hito.request.RequestTable;
 import org.hito.workflow.region.TaskAssignment;
-import org.hito.workflow.task.Reviews;
 import org.hito.workflow.task.TaskAside;
 import org.hito.workflow.task.TaskFacts;
 import org.hito.workflow.task.TaskScope;
@@ -34,14 +33,12 @@ class RequestTasks implements TaskScopes, TaskSubjects, TaskAside {
     private final WorkingDays days;
     private final MessageSource messages;
     private final Clock clock;
-    private final Reviews reviews;
 
-    RequestTasks(RequestTable requests, WorkingDays days, MessageSource messages, Clock clock, Reviews reviews) {
+    RequestTasks(RequestTable requests, WorkingDays days, MessageSource messages, Clock clock) {
         this.requests = requests;
         this.days = days;
         this.messages = messages;
         this.clock = clock;
-        this.reviews = reviews;
     }
 
     @Override
@@ -65,8 +62,7 @@ class RequestTasks implements TaskScopes, TaskSubjects, TaskAside {
                 days.endOfWorkingDay(TERM, clock.instant()),
                 holders,
                 Map.of(),
-                request.requester(),
-                reviews.history(businessKey).writers());
+                request.requester());
     }
 
     @Override

@@ -42,25 +42,26 @@ final class BypassCheck {
     static List<ModelFault> of(String file, ProcessReviews reviews) {
         BypassCheck check = new BypassCheck(file, reviews);
         return reviews.steps().stream()
-                .flatMap(it -> check.at(it).or(() -> check.after(it)).or(() -> check.emptyFigure(it)).stream())
+                .flatMap(it -> check.at(it).or(() -> check.after(it)).or(() -> check.emptyAnswer(it)).stream())
                 .toList();
     }
 
     private Optional<ModelFault> at(FlowNode step) {
-        Optional<String> key = reviews.membersRepeat(step)
-                ? Optional.of("bypass-members")
-                : Optional.of("bypass-requester").filter(it -> reviews.isDecidedByRequester(step));
-        return key.map(it -> ModelFault.notice(file, step.getId(), it).along(List.of(step.getId())));
+        return Optional.of("bypass-members")
+                .filter(it -> reviews.membersRepeat(step))
+                .or(() -> Optional.of("bypass-requester").filter(it -> reviews.isDecidedByRequester(step)))
+                .or(() -> Optional.of("bypass-answered").filter(it -> reviews.isAnsweredByRequester(step)))
+                .map(it -> ModelFault.notice(file, step.getId(), it).along(List.of(step.getId())));
     }
 
-    /** A missing figure exceeds no limit. A model whose conditions name {@code null} has provided for it. */
-    private Optional<ModelFault> emptyFigure(FlowNode step) {
-        return reviews.optionalFigures(step)
-                .filter(figure -> index.nodes().stream()
+    /** A missing answer exceeds no limit. A model whose conditions name {@code null} has provided for it. */
+    private Optional<ModelFault> emptyAnswer(FlowNode step) {
+        return reviews.optionalAnswers(step)
+                .filter(answer -> index.nodes().stream()
                         .flatMap(it -> it.outgoing().stream())
-                        .noneMatch(it -> it.variables().contains(figure)
+                        .noneMatch(it -> it.variables().contains(answer)
                                 && it.condition().contains("null")))
-                .flatMap(figure -> index.nodes().stream().filter(it -> reads(it).contains(figure)))
+                .flatMap(answer -> index.nodes().stream().filter(it -> reads(it).contains(answer)))
                 .flatMap(limit -> path(step.getId(), Set.of(limit.id()), it -> false).stream()
                         .map(it -> notice("bypass-empty", limit, step.getId(), it)))
                 .findFirst();

@@ -11,11 +11,13 @@ import java.util.Set;
  * @param review whether its answer can send work back or deny it, or its task has the property {@code review}
  * @param ofRequester whether the requester fills it in
  * @param repeated the keys of its editable fields that replace an earlier form's answer, each with that form
+ * @param figures the keys of a review's numbers in a request. Unlike its other answers, they are part of what others approve
  * @param later the forms of the steps that follow a review, which the review does not cover
  */
-public record FormRole(boolean review, boolean ofRequester, Map<String, String> repeated, Set<String> later) {
+public record FormRole(
+        boolean review, boolean ofRequester, Map<String, String> repeated, Set<String> figures, Set<String> later) {
 
-    public static final FormRole NONE = new FormRole(false, false, Map.of(), Set.of());
+    public static final FormRole NONE = new FormRole(false, false, Map.of(), Set.of(), Set.of());
 
     /**
      * The roles by form id. Requests may share a form and use it differently, so theirs are under a {@link #key}.
@@ -48,6 +50,10 @@ public record FormRole(boolean review, boolean ofRequester, Map<String, String> 
         Map<String, String> both = new HashMap<>(other.repeated);
         both.putAll(repeated);
         return new FormRole(
-                review || other.review, ofRequester || other.ofRequester, both, review ? later : other.later);
+                review || other.review,
+                ofRequester || other.ofRequester,
+                both,
+                review ? figures : other.figures,
+                review ? later : other.later);
     }
 }

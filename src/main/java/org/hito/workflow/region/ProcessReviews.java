@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
@@ -89,10 +90,12 @@ final class ProcessReviews {
         Stream<Map.Entry<String, FormRole>> ofSteps = steps.stream()
                 .filter(it -> isOwnForm(ModelFiles.formRef(it)))
                 .map(it -> Map.entry(
-                        ModelFiles.formRef(it), new FormRole(false, isOfRequester(it), repeated(it), Set.of())));
+                        ModelFiles.formRef(it),
+                        new FormRole(false, isOfRequester(it), repeated(it), Set.of(), Set.of())));
         Stream<Map.Entry<String, FormRole>> ofReviews = reviewForms.entrySet().stream()
                 .flatMap(review -> review.getValue().stream()
-                        .map(form -> Map.entry(form, new FormRole(true, false, Map.of(), later(review.getKey())))));
+                        .map(form -> Map.entry(
+                                form, new FormRole(true, false, Map.of(), figures(form), later(review.getKey())))));
         return Stream.concat(ofSteps, ofReviews);
     }
 
@@ -100,9 +103,9 @@ final class ProcessReviews {
     Map<String, String> edits(FlowNode step) {
         String form = ModelFiles.formRef(step);
         Map<String, String> edits = new HashMap<>(repeated(step));
-        if (!isReview(step.getId())
-                && before(step).anyMatch(it -> ModelFiles.formRef(it).equals(form))) {
-            fields(step).forEach(it -> edits.putIfAbsent(it.key(), form));
+        if (before(step).anyMatch(it -> ModelFiles.formRef(it).equals(form))) {
+            (isReview(step.getId()) ? figures(form).stream() : fields(step).map(FormField::key))
+                    .forEach(it -> edits.putIfAbsent(it, form));
         }
         return edits;
     }
@@ -127,7 +130,9 @@ final class ProcessReviews {
 
     /** Whether each member of a group can enter another value for an earlier answer. Theirs replace nothing. */
     boolean membersRepeat(FlowNode step) {
-        return MemberStep.is(step) && !findRepeated(step).isEmpty();
+        return MemberStep.is(step)
+                && !findRepeated(step, (earlier, field) -> isContent(earlier, field) || isFigure(field))
+                        .isEmpty();
     }
 
     /** Whether the requester does a step that would be a review if somebody else did it. */
@@ -137,10 +142,21 @@ final class ProcessReviews {
                 && (isReview(step.getId()) || (!isCorrection(step.getId()) && decides(step)));
     }
 
-    /** The figures that a step of a request asks for first, and that can be left empty or hidden. */
-    Stream<String> optionalFigures(FlowNode step) {
+    /** Whether the only choice with which a step decides is one that the start form has already made. */
+    boolean isAnsweredByRequester(FlowNode step) {
+        return !isReview(step.getId())
+                && !isOfRequester(step)
+                && own.setBy(step.getId()).stream()
+                        .filter(it ->
+                                isChoice(it) && startForm.equals(repeated(step).get(it.name())))
+                        .anyMatch(it -> decides(step.getId(), it));
+    }
+
+    /** The figures and choices that a step of a request asks for first, and that can be left empty or hidden. */
+    Stream<String> optionalAnswers(FlowNode step) {
         return own.setBy(step.getId()).stream()
-                .filter(it -> isRequest() && it.kind() == Kind.NUMBER && it.nullable())
+                .filter(it -> isRequest() && it.nullable())
+                .filter(it -> it.kind() == Kind.NUMBER || (it.kind() == Kind.CHOICE && !isReview(step.getId())))
                 .map(Variable::name)
                 .filter(it -> !edits(step).containsKey(it));
     }
@@ -150,11 +166,19 @@ final class ProcessReviews {
     }
 
     private void classify(FlowNode step) {
-        if (!MemberStep.is(step) && !ModelFiles.formRef(step).equals(startForm)) {
-            repeated.put(step.getId(), findRepeated(step));
+        boolean repeats = !MemberStep.is(step) && !ModelFiles.formRef(step).equals(startForm);
+        if (repeats) {
+            repeated.put(step.getId(), findRepeated(step, this::isContent));
         }
         if ((!isOfRequester(step) && decides(step)) || ExtensionProperties.isReview(step)) {
             reviewForms.put(step.getId(), Set.of(ModelFiles.formRef(step)));
+        }
+        if (repeats && isRequest()) {
+            repeated.put(
+                    step.getId(),
+                    findRepeated(
+                            step,
+                            (earlier, field) -> isContent(earlier, field) || isCarriedOver(earlier, field, step)));
         }
     }
 
@@ -169,20 +193,46 @@ final class ProcessReviews {
                         .add(it));
     }
 
-    /** Any field of a request's start form can be repeated. So can any figure in a request, and a figure, date or text that a condition reads. */
-    private Map<String, String> findRepeated(FlowNode step) {
+    /** @param repeatable which fields of which earlier steps count */
+    private Map<String, String> findRepeated(FlowNode step, BiPredicate<FlowNode, FormField> repeatable) {
         Map<String, String> origins = new HashMap<>();
-        before(step).filter(it -> !isReview(it.getId())).forEach(earlier -> {
-            String form = ModelFiles.formRef(earlier);
-            fields(earlier)
-                    .filter(it -> form.equals(startForm)
-                            || (isRequest() && it.type() == FieldType.NUMBER)
-                            || isLimited(earlier, it))
-                    .filter(it -> !form.equals(ModelFiles.formRef(step)))
-                    .filter(first -> fields(step).anyMatch(it -> repeats(it, first)))
-                    .forEach(it -> origins.putIfAbsent(it.key(), form));
-        });
+        before(step)
+                .filter(it -> !ModelFiles.formRef(it).equals(ModelFiles.formRef(step)))
+                .forEach(earlier -> fields(earlier)
+                        .filter(it -> repeatable.test(earlier, it))
+                        .filter(first -> fields(step).anyMatch(it -> repeats(it, first)))
+                        .forEach(it -> origins.putIfAbsent(it.key(), ModelFiles.formRef(earlier))));
         return origins;
+    }
+
+    /** An answer that is never a later step's decision: one of the start form, a figure in a request, or a value that a limit reads. */
+    private boolean isContent(FlowNode step, FormField field) {
+        return !isReview(step.getId())
+                && (ModelFiles.formRef(step).equals(startForm) || isFigure(field) || isLimited(step, field));
+    }
+
+    /** In a request, the same key means the same answer. Decisions, comments and confirmations belong to their own step. */
+    private boolean isCarriedOver(FlowNode earlier, FormField field, FlowNode step) {
+        boolean ofReview = isReview(earlier.getId());
+        boolean personal = field.type() == FieldType.TEXTAREA
+                || field.type() == FieldType.CHECKBOX
+                || (ofReview && (field.type().isText() || isReview(step.getId())))
+                || own.setBy(step.getId()).stream()
+                        .anyMatch(it -> it.name().equals(field.key()) && decides(step.getId(), it));
+        return isFigure(field) || !personal;
+    }
+
+    private boolean isFigure(FormField field) {
+        return isRequest() && field.type() == FieldType.NUMBER;
+    }
+
+    private Set<String> figures(String form) {
+        return steps.stream()
+                .filter(it -> ModelFiles.formRef(it).equals(form) && !MemberStep.is(it))
+                .flatMap(this::fields)
+                .filter(this::isFigure)
+                .map(FormField::key)
+                .collect(Collectors.toSet());
     }
 
     private boolean isLimited(FlowNode step, FormField field) {

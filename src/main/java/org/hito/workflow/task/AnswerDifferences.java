@@ -61,6 +61,13 @@ public class AnswerDifferences {
         FormSchema schema = form.schema().localised(texts.of(form, LocaleContextHolder.getLocale()));
         List<String> before = lines(initiative, schema, answer, answer.before());
         List<String> after = lines(initiative, schema, answer, answer.after());
+        if (before.equals(after)) {
+            // Such as another file with the same name.
+            after = after.stream()
+                    .map(it -> messages.getMessage(
+                            "reviews.same-name", new Object[] {it}, LocaleContextHolder.getLocale()))
+                    .toList();
+        }
         return new AnswerDifference(
                 schema.title(),
                 schema.field(answer.key()).map(FormField::label).orElse(answer.key()),

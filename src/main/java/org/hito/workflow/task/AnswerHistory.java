@@ -26,7 +26,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Replays the submitted forms of one record, to tell what each answer is now and what has changed since a review. An answer belongs to
- * the form that first asked for it, also when a later form repeats the field. A review's own answers replace nothing.
+ * the form that first asked for it, also when a later form repeats the field. A review's decision and comment replace nothing.
  */
 public final class AnswerHistory {
 
@@ -45,7 +45,7 @@ public final class AnswerHistory {
 
     private final List<FormEntry> entries;
     private final Function<FormEntry, FormRole> roles;
-    private final Map<Step, ObjectNode> answers = new HashMap<>();
+    private final Map<Step, ObjectNode> answers = new LinkedHashMap<>();
     private final Map<Step, FormEntry> latest = new HashMap<>();
     private final List<Change> changes = new ArrayList<>();
 
@@ -60,17 +60,33 @@ public final class AnswerHistory {
         FormRole role = roles.apply(entry);
         role.repeated().forEach((key, form) -> {
             if (!isEmpty(entry.data().path(key))) {
-                replace(new Step(form, null), key, entry);
+                holders(form, key).forEach(it -> replace(it, key, entry));
             }
         });
-        if (role.review() || PROCEDURE.contains(entry.form()) || PERIODIC_REPORTS.contains(entry.form())) {
+        if (PROCEDURE.contains(entry.form()) || PERIODIC_REPORTS.contains(entry.form())) {
             return;
         }
         Step step = new Step(entry.form(), entry.perMember() ? entry.author() : null);
         latest.put(step, entry);
         Set<String> keys = new LinkedHashSet<>(entry.data().propertyNames());
         keys.addAll(answers.computeIfAbsent(step, it -> entry.data().deepCopy()).propertyNames());
-        keys.stream().filter(it -> !role.repeated().containsKey(it)).forEach(it -> replace(step, it, entry));
+        keys.stream()
+                .filter(it -> !role.repeated().containsKey(it))
+                .filter(it -> !role.review() || role.figures().contains(it))
+                .forEach(it -> replace(step, it, entry));
+    }
+
+    /** The steps that an answer belongs to. If the form that first asks for it was skipped, the first step that gave it stands in. */
+    private List<Step> holders(String form, String key) {
+        List<Step> asked =
+                answers.keySet().stream().filter(it -> it.form().equals(form)).toList();
+        return asked.isEmpty()
+                ? answers.entrySet().stream()
+                        .filter(it -> it.getValue().has(key))
+                        .map(Map.Entry::getKey)
+                        .limit(1)
+                        .toList()
+                : asked;
     }
 
     private void replace(Step step, String key, FormEntry cause) {
@@ -97,6 +113,15 @@ public final class AnswerHistory {
         return Optional.ofNullable(answers.get(new Step(form, null))).map(ObjectNode::deepCopy);
     }
 
+    /** The current value of an answer that this form first asks for. Empty if nobody gave it, or each member of a group did. */
+    Optional<JsonNode> current(String form, String key) {
+        return holders(form, key).stream()
+                .filter(it -> it.member() == null)
+                .findFirst()
+                .map(answers::get)
+                .map(it -> it.get(key));
+    }
+
     /** The changes that later forms have made to this entry's answers, oldest first. */
     List<ReplacedAnswer> replacementsOf(FormEntry entry) {
         return changes.stream()
@@ -117,7 +142,7 @@ public final class AnswerHistory {
     }
 
     /** Everybody who started or corrected a request. A change within a review's own form does not count. */
-    public Set<UUID> writers() {
+    Set<UUID> writers() {
         return Stream.concat(
                         entries.stream().filter(it -> roles.apply(it).ofRequester()),
                         changes.stream()
@@ -127,6 +152,21 @@ public final class AnswerHistory {
                                 .filter(it -> !roles.apply(it).review()))
                 .map(FormEntry::author)
                 .collect(Collectors.toSet());
+    }
+
+    /**
+     * Those who may not give an approval: the {@link #writers}, and whoever changed a figure or a repeated answer in another form.
+     *
+     * @param form the review's own form, or null for the council's vote
+     */
+    public Set<UUID> excludedFromApproving(@Nullable String form) {
+        Set<UUID> excluded = new HashSet<>(writers());
+        changes.stream()
+                .filter(it -> !it.cause().form().equals(form))
+                .filter(it -> it.answer().after().isNumber()
+                        || !it.step().form().equals(it.cause().form()))
+                .forEach(it -> excluded.add(it.cause().author()));
+        return excluded;
     }
 
     boolean hasChangesAfter(Instant moment) {

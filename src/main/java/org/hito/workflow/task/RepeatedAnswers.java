@@ -35,9 +35,8 @@ class RepeatedAnswers {
             return;
         }
         AnswerHistory history = reviews.history(task.businessKey());
-        history.current(task.form()).ifPresent(initial::setAll);
-        role.repeated().forEach((key, origin) -> history.current(origin)
-                .map(it -> it.get(key))
+        history.current(task.form()).filter(it -> !role.review()).ifPresent(initial::setAll);
+        role.repeated().forEach((key, origin) -> history.current(origin, key)
                 .filter(it -> fits(form, key, it))
                 .ifPresentOrElse(it -> initial.set(key, it), () -> initial.remove(key)));
     }

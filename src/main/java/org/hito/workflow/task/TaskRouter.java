@@ -52,6 +52,7 @@ class TaskRouter {
     private final TaskAssignments assignments;
     private final FormEntries entries;
     private final FormRoles roles;
+    private final Reviews reviews;
 
     TaskRouter(
             List<TaskScopes> scopes,
@@ -62,7 +63,8 @@ class TaskRouter {
             Team team,
             TaskAssignments assignments,
             FormEntries entries,
-            FormRoles roles) {
+            FormRoles roles,
+            Reviews reviews) {
         scopes.forEach(it -> it.processes().forEach(process -> modules.put(process, it)));
         this.ownProcesses = new CustomProcessTaskScopes(scopes);
         this.assignees = assignees;
@@ -73,6 +75,7 @@ class TaskRouter {
         this.assignments = assignments;
         this.entries = entries;
         this.roles = roles;
+        this.reviews = reviews;
     }
 
     TaskScopes module(String process) {
@@ -99,7 +102,14 @@ class TaskRouter {
         if (requester != null && !assignments.of(definition, element, form).isForRequester()) {
             // A step with the requester's form is a correction, which its holder may make again.
             FormRole role = roles.inDefinition(definition, form);
-            excluded.addAll(role.ofRequester() && !role.review() ? Set.of(requester) : scope.writers());
+            if (role.review()) {
+                excluded.addAll(reviews.history(businessKey).excludedFromApproving(form));
+            } else {
+                excluded.addAll(
+                        role.ofRequester()
+                                ? Set.of(requester)
+                                : reviews.history(businessKey).writers());
+            }
         }
         assignments
                 .differentFrom(definition, element, form)

@@ -3,7 +3,6 @@ package org.hito.workflow.task;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  *     current holder
  * @param requester who started the process, if it is a chamber-defined request; otherwise null. This person gets only
  *     the tasks that are assigned to the requester
- * @param writers everybody who started or corrected a request. They approve no step of it
  */
 public record TaskScope(
         @Nullable UUID initiative,
@@ -26,8 +24,7 @@ public record TaskScope(
         @Nullable Instant due,
         Map<String, UUID> holders,
         Map<UUID, List<UUID>> sitting,
-        @Nullable UUID requester,
-        Set<UUID> writers) {
+        @Nullable UUID requester) {
 
     public TaskScope(
             @Nullable UUID initiative,
@@ -35,7 +32,7 @@ public record TaskScope(
             @Nullable Instant due,
             Map<String, UUID> holders,
             Map<UUID, List<UUID>> sitting) {
-        this(initiative, project, due, holders, sitting, null, Set.of());
+        this(initiative, project, due, holders, sitting, null);
     }
 
     public TaskScope(

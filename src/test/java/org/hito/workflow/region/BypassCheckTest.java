@@ -16,13 +16,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the check reports paths on which changed answers get around a limit or a review, and no others. */
 class BypassCheckTest {
 
     private static final String READ_ONLY_AMOUNT = AMOUNT.replace("}", ",'readonly':true}");
 
-    private static final String PRICE = AMOUNT.replace("amount", "price");
+    private static final String PRICE = "{'type':'number','key':'price','label':'Precio'}";
 
     private final DrawnRequest request = new DrawnRequest("buy").end("Yes").end("No");
 
@@ -113,6 +114,46 @@ class BypassCheckTest {
         assertThat(bypasses(request))
                 .extracting(ModelFault::element, ModelFault::key)
                 .containsExactly(tuple("Pay", "bypass-review"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {PRICE, "{'type':'filepicker','key':'contract','label':'Contrato'}"})
+    void anAnswerThatAReviewFirstAskedForCanAlsoBeChangedAfterIt(String field) {
+        request.review("Boss", "director", field)
+                .task("Pay", "secretary", field)
+                .flows("Start > Boss", "Boss? > No", "Boss? > Pay : boss == 'APPROVE'", "Pay > Yes");
+
+        assertThat(bypasses(request))
+                .extracting(ModelFault::element, ModelFault::key)
+                .containsExactly(tuple("Pay", "bypass-review"));
+    }
+
+    @Test
+    void aDecisionThatTheStartFormAnswersIsReported() {
+        String approved = "{'type':'checkbox','key':'granted','label':'Concedido'}";
+        request.asking(approved)
+                .task("Boss", "director", approved)
+                .gateway("Granted")
+                .flows("Start > Boss", "Boss > Granted", "Granted > Yes : granted", "Granted > No");
+
+        assertThat(bypasses(request))
+                .extracting(ModelFault::element, ModelFault::key)
+                .containsExactly(tuple("Boss", "bypass-answered"));
+    }
+
+    @Test
+    void anOptionalChoiceThatALimitReadsIsReported() {
+        request.asking("{'type':'radio','key':'size','label':'Tamaño','values':[{'value':'BIG','label':'Grande'}]}")
+                .gateway("Limit")
+                .vote("Vote")
+                .flows(
+                        "Start > Limit",
+                        "Limit > Yes",
+                        "Limit > Vote : size == 'BIG'",
+                        "Vote? > Yes : councilApproved",
+                        "Vote? > No");
+
+        assertThat(bypasses(request)).extracting(ModelFault::key).containsExactly("bypass-empty");
     }
 
     @Test

@@ -50,6 +50,39 @@ class FormRoleTest {
     }
 
     @Test
+    void inARequestTheSameKeyIsTheSameAnswerExceptForDecisionsCommentsAndConfirmations() {
+        String supplier = "{'type':'textfield','key':'supplier','label':'Proveedor'}";
+        String checked = "{'type':'checkbox','key':'checked','label':'Verificado'}";
+        String comment = "{'type':'textarea','key':'comment','label':'Comentario'}";
+        String remark = "{'type':'textfield','key':'remark','label':'Nota'}";
+        request.task("Quote", "secretary", supplier, checked, comment)
+                .review("Boss", "director", PRICE, remark)
+                .task("Pay", "secretary", supplier, checked, comment, PRICE, remark)
+                .flows("Start > Quote", "Quote > Boss", "Boss? > Pay : boss == 'APPROVE'", "Boss? > No", "Pay > Yes");
+
+        assertThat(roles(request.files()).get("buy/buy-pay").repeated())
+                .isEqualTo(Map.of("supplier", "buy-quote", "price", "buy-boss"));
+        assertThat(roles(request.files()).get("buy/buy-boss").figures()).containsExactly("price");
+    }
+
+    @Test
+    void twoReviewsWithTheSameDecisionKeyEachHaveTheirOwnDecision() {
+        String decision =
+                "{'type':'radio','key':'ok','label':'¿Sí?','values':[{'value':'Y','label':'Sí'},{'value':'N','label':'No'}]}";
+        request.task("First", "secretary", decision)
+                .task("Second", "director", decision)
+                .flows(
+                        "Start > First",
+                        "First > Second : ok == 'Y'",
+                        "First > No",
+                        "Second > Yes : ok == 'Y'",
+                        "Second > No");
+
+        assertThat(reviews(request.files())).containsExactly("buy/buy-first", "buy/buy-second");
+        assertThat(roles(request.files()).get("buy/buy-second").repeated()).isEmpty();
+    }
+
+    @Test
     void aSharedFormIsAReviewOnlyInTheRequestThatDecidesWithIt() {
         request.review("Boss", "director").flows("Start > Boss", "Boss? > Yes : boss == 'APPROVE'", "Boss? > No");
         SortedMap<String, byte[]> files = request.files();

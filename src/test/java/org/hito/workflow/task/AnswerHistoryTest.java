@@ -20,10 +20,20 @@ class AnswerHistoryTest {
     private static final UUID BETO = UUID.randomUUID();
     private static final Map<String, String> REPEATS_AMOUNT = Map.of("amount", "start");
     private static final Map<String, FormRole> ROLES = Map.of(
-            "start", new FormRole(false, true, Map.of(), Set.of()),
-            "legal", new FormRole(true, false, Map.of(), Set.of()),
-            "boss", new FormRole(true, false, REPEATS_AMOUNT, Set.of()),
-            "pay", new FormRole(false, false, REPEATS_AMOUNT, Set.of()));
+            "start",
+            new FormRole(false, true, Map.of(), Set.of(), Set.of()),
+            "legal",
+            new FormRole(true, false, Map.of(), Set.of(), Set.of()),
+            "boss",
+            new FormRole(true, false, REPEATS_AMOUNT, Set.of(), Set.of()),
+            "quote",
+            new FormRole(true, false, Map.of(), Set.of("price"), Set.of()),
+            "adjust",
+            new FormRole(false, false, Map.of("price", "quote"), Set.of(), Set.of()),
+            "order",
+            new FormRole(false, false, Map.of("price", "quote"), Set.of(), Set.of()),
+            "pay",
+            new FormRole(false, false, REPEATS_AMOUNT, Set.of(), Set.of()));
 
     private final List<FormEntry> entries = new ArrayList<>();
     private final List<Instant> approvals = new ArrayList<>();
@@ -76,6 +86,53 @@ class AnswerHistoryTest {
 
         submit(BETO, "pay", "{'amount':2}");
         assertThat(history().writers()).containsExactlyInAnyOrder(ANA, BETO);
+    }
+
+    @Test
+    void aFigureThatAReviewFirstAskedForIsCoveredByItAndByLaterReviews() {
+        Instant own = submit(ANA, "quote", "{'price':1,'decision':'YES'}");
+        Instant later = submit(BETO, "legal", "{}");
+        submit(ANA, "quote", "{'price':2,'decision':'NO'}");
+        assertThat(changedSince(later)).containsExactly("price: 1 → 2");
+
+        submit(ANA, "order", "{'price':90}");
+
+        assertThat(changedSince(own)).containsExactly("price: 1 → 90");
+        assertThat(changedSince(later)).containsExactly("price: 1 → 90");
+    }
+
+    @Test
+    void anAnswerIsTrackedAlsoIfTheStepThatFirstAsksForItWasSkipped() {
+        submit(ANA, "adjust", "{'price':1}");
+        Instant review = submit(BETO, "legal", "{}");
+
+        submit(ANA, "order", "{'price':90}");
+
+        assertThat(changedSince(review)).containsExactly("price: 1 → 90");
+        assertThat(history().current("quote", "price"))
+                .hasValueSatisfying(it -> assertThat(it.asInt()).isEqualTo(90));
+    }
+
+    @Test
+    void aReviewersChangeKeepsHerFromEveryApprovalButHerOwn() {
+        submit(ANA, "start", "{'amount':1}");
+        submit(BETO, "boss", "{'amount':90}");
+
+        assertThat(history().excludedFromApproving("boss")).containsExactly(ANA);
+        assertThat(history().excludedFromApproving("legal")).containsExactlyInAnyOrder(ANA, BETO);
+        assertThat(history().excludedFromApproving(null)).containsExactlyInAnyOrder(ANA, BETO);
+    }
+
+    @Test
+    void whoeverCorrectsAFigureOfTheirOwnStepDoesNotApprove() {
+        submit(BETO, "offer", "{'price':1,'note':'A'}");
+        submit(BETO, "offer", "{'price':1,'note':'B'}");
+        assertThat(history().excludedFromApproving("legal")).isEmpty();
+
+        submit(BETO, "offer", "{'price':90,'note':'B'}");
+
+        assertThat(history().excludedFromApproving("legal")).containsExactly(BETO);
+        assertThat(history().writers()).isEmpty();
     }
 
     @Test

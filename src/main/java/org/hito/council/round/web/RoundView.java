@@ -25,12 +25,14 @@ import org.hito.council.rule.Vote;
 import org.hito.council.rule.WinningRule;
 import org.hito.initiative.Phase;
 import org.hito.platform.AsOfTime;
+import org.hito.workflow.task.AnswerDifference;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A voting round as the current user may see it. While it is open, other members' ballots may be shown only as
  * {@code voted}. A recused user sees neither text nor documents.
  *
+ * @param outdated whether it is about a request whose answers in {@code changedSince} have changed since the council received them
  * @param rule described in words
  * @param ruleSentences the same, sentence by sentence
  * @param ruleVersion version of the body's rule that the round froze
@@ -58,6 +60,8 @@ public record RoundView(
         @Nullable String text,
         List<ItemDocument> papers,
         boolean papersClosed,
+        boolean outdated,
+        List<AnswerDifference> changedSince,
         List<SeatView> roll,
         String rule,
         List<String> ruleSentences,

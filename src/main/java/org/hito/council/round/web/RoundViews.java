@@ -19,6 +19,7 @@ import org.hito.council.round.CastBallot.BallotContent;
 import org.hito.council.round.ClaimRecusal;
 import org.hito.council.round.RecusalClaim;
 import org.hito.council.round.RemainingVotes;
+import org.hito.council.round.RequestOfItem;
 import org.hito.council.round.RollSeat;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundContext;
@@ -36,6 +37,7 @@ import org.hito.identity.PersonView;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.WorkingDays;
+import org.hito.workflow.task.AnswerDifference;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -55,6 +57,7 @@ public class RoundViews implements ApiView<Round, RoundView> {
     private final CommunityCalendar calendar;
     private final ClaimRecusal claims;
     private final Commands commands;
+    private final RequestOfItem requests;
 
     RoundViews(
             RoundContextLoader standings,
@@ -66,7 +69,8 @@ public class RoundViews implements ApiView<Round, RoundView> {
             WorkingDays days,
             CommunityCalendar calendar,
             ClaimRecusal claims,
-            Commands commands) {
+            Commands commands,
+            RequestOfItem requests) {
         this.standings = standings;
         this.bodies = bodies;
         this.initiatives = initiatives;
@@ -77,6 +81,7 @@ public class RoundViews implements ApiView<Round, RoundView> {
         this.calendar = calendar;
         this.claims = claims;
         this.commands = commands;
+        this.requests = requests;
     }
 
     public RoundView of(Round round) {
@@ -121,6 +126,7 @@ public class RoundViews implements ApiView<Round, RoundView> {
         List<String> rule = sentences(round.ruleDescription());
         boolean documentsRestricted = reader.papersClosed(round);
         boolean sealed = reader.countIsSealed(round);
+        List<AnswerDifference> changes = documentsRestricted ? List.of() : requests.changedSince(item);
         RoundContext context = new RoundContext(round, reader);
         SortedSet<String> may = new TreeSet<>(commands.may(context));
         Set<UUID> parts = new HashSet<>();
@@ -150,6 +156,8 @@ public class RoundViews implements ApiView<Round, RoundView> {
                 documentsRestricted ? null : round.text(),
                 documentsRestricted ? List.of() : item.papers(),
                 documentsRestricted,
+                !changes.isEmpty(),
+                changes,
                 new SeatViews(round, holders, reader, parts, calendar).all(),
                 String.join(" ", rule),
                 rule,

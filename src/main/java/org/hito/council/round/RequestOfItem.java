@@ -1,0 +1,17 @@
+package org.hito.council.round;
+
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import org.hito.council.item.Item;
+import org.hito.workflow.task.AnswerDifference;
+
+/** What the council needs to know about a request that it votes on. Implemented by the module that owns requests. */
+public interface RequestOfItem {
+
+    /** Those who started or corrected it. Empty for any other matter. */
+    Set<UUID> authors(Item item);
+
+    /** The questions whose answers have changed since the council received them, without their values. Empty for any other matter. */
+    List<AnswerDifference> changedSince(Item item);
+}
