@@ -23,7 +23,6 @@ import org.hito.form.FormDocuments;
 import org.hito.form.FormSchema;
 import org.hito.form.FormValues;
 import org.hito.workflow.task.AnswerDifferences;
-import org.hito.workflow.task.ReplacedAnswer;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
@@ -135,9 +134,7 @@ class MilestoneReader implements SubmissionReader {
                                         it.path("deployment").asString(""),
                                         it.path("form").asString(""))
                                 .title(),
-                        SubmissionReader.questions(differences.of(
-                                initiative,
-                                List.of(json.treeToValue(it.path("changedSince"), ReplacedAnswer[].class))))))
+                        SubmissionReader.questions(differences.changedSince(initiative, it))))
                 .toList();
     }
 

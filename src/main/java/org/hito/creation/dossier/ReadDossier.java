@@ -25,9 +25,7 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.Phase;
 import org.hito.organisation.register.FormerNames;
 import org.hito.platform.NameNormaliser;
-import org.hito.workflow.task.AnswerDifference;
 import org.hito.workflow.task.AnswerDifferences;
-import org.hito.workflow.task.ReplacedAnswer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -135,7 +133,7 @@ public class ReadDossier {
                 sections,
                 checks(dossier),
                 remarks(dossier),
-                opinions.read(dossier, it -> changedSince(initiative, it)),
+                opinions.read(dossier, it -> differences.changedSince(initiative, it)),
                 waivers(dossier));
     }
 
@@ -168,17 +166,8 @@ public class ReadDossier {
                 List.of(),
                 null,
                 entry.has("changedSince"),
-                changedSince(initiative, entry),
+                differences.changedSince(initiative, entry),
                 entry.path("task").asString(null));
-    }
-
-    private List<AnswerDifference> changedSince(UUID initiative, JsonNode review) {
-        return differences.of(
-                initiative,
-                review.path("changedSince")
-                        .valueStream()
-                        .map(it -> json.treeToValue(it, ReplacedAnswer.class))
-                        .toList());
     }
 
     /** Shows each renamed organisation with its current name and the name that was typed. */

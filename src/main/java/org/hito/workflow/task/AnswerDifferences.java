@@ -20,6 +20,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Formats replaced answers with their labels and authors, in the current language. Callers check who may read them. */
 @Component
@@ -30,14 +31,21 @@ public class AnswerDifferences {
     private final Documents documents;
     private final People people;
     private final MessageSource messages;
+    private final JsonMapper json;
 
     AnswerDifferences(
-            DeployedForms forms, FormTextSource texts, Documents documents, People people, MessageSource messages) {
+            DeployedForms forms,
+            FormTextSource texts,
+            Documents documents,
+            People people,
+            MessageSource messages,
+            JsonMapper json) {
         this.forms = forms;
         this.texts = texts;
         this.documents = documents;
         this.people = people;
         this.messages = messages;
+        this.json = json;
     }
 
     public List<AnswerDifference> of(UUID initiative, List<ReplacedAnswer> answers) {
@@ -54,6 +62,16 @@ public class AnswerDifferences {
                                 .map(PersonView::displayName)
                                 .orElse("")))
                 .toList();
+    }
+
+    /** @param review an entry of a frozen document, which may have {@code changedSince} */
+    public List<AnswerDifference> changedSince(UUID initiative, JsonNode review) {
+        return of(
+                initiative,
+                review.path("changedSince")
+                        .valueStream()
+                        .map(it -> json.treeToValue(it, ReplacedAnswer.class))
+                        .toList());
     }
 
     private AnswerDifference of(UUID initiative, ReplacedAnswer answer, String author) {
