@@ -104,7 +104,7 @@ public class NotificationScene {
         return call(council, title, "Resumen para el consejo", List.of());
     }
 
-    Before call(Council council, String title, String text, List<ItemDocument> papers) {
+    Before call(Council council, String title, String text, List<ItemDocument> documents) {
         UUID initiative = registered(council);
         initiatives.change(initiative, it -> it.enter(Phase.MOBILISATION));
         UUID item = openItem.execute(new Question(
@@ -115,7 +115,7 @@ public class NotificationScene {
                 1,
                 title,
                 text,
-                papers,
+                documents,
                 List.of(),
                 council.director));
         processes.start("council-approval", item.toString(), Map.of("initiativeId", initiative.toString()));

@@ -127,7 +127,7 @@ public class MinutesScene {
         return ask(council, title, "Se pide aprobar «" + title + "».\nParticipan 24 empresas.", List.of());
     }
 
-    Round ask(Council council, String title, String text, List<ItemDocument> papers) {
+    Round ask(Council council, String title, String text, List<ItemDocument> documents) {
         LocalDate planned = LocalDate.of(2030, 1, 31);
         UUID item = community.as(
                 council.director,
@@ -155,7 +155,7 @@ public class MinutesScene {
                             1,
                             title,
                             text,
-                            papers,
+                            documents,
                             List.of("Entidad 3"),
                             council.director));
                     processes.start(
