@@ -31,7 +31,7 @@ public class RequestProgress {
      * @param mine whether the current user may do it
      */
     public record Waiting(
-            String task, String name, List<String> holders, @Nullable Instant due, boolean overdue, boolean mine) {}
+            TaskRow task, String name, List<String> holders, @Nullable Instant due, boolean overdue, boolean mine) {}
 
     /**
      * The process instance, and the flows that it has taken.
@@ -84,7 +84,7 @@ public class RequestProgress {
                 models.flowsWalked(node),
                 open.stream()
                         .map(it -> new Waiting(
-                                it.id(),
+                                it,
                                 names.of(it),
                                 holders(it, audiences.getOrDefault(it.id(), List.of())),
                                 it.due(),

@@ -8,6 +8,7 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
 import org.hito.council.item.FrozenText;
 import org.hito.council.round.Round;
 import org.hito.council.rule.Vote;
+import org.hito.council.session.SessionClient;
 import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.modelling.editor.GuidedEditor;
 import org.hito.testing.Answer;
@@ -48,6 +50,9 @@ class RequestApprovalsTest extends ReleaseTestBase {
 
     @Autowired
     JdbcClient jdbc;
+
+    @Autowired
+    SessionClient sessions;
 
     private Stage stage;
     private UUID director;
@@ -255,6 +260,51 @@ class RequestApprovalsTest extends ReleaseTestBase {
         assertThat(send(403, secretary, votes, vote).toString()).contains("presentó o corrigió esta solicitud");
 
         send(200, join("SECRETARY"), votes, vote);
+    }
+
+    @Test
+    void theRequestsPageLetsTheDirectorReleaseAClaimedReview() {
+        String path = start(requester, "four-eyes", SMALL);
+        String task = "/tasks/" + taskId(secretary, "four-eyes-first");
+        send(200, secretary, "/api" + task + "/claim", Map.of());
+
+        assertThat(page(director, path)).contains(task + "/release");
+        assertThat(page(requester, path)).doesNotContain(task + "/release");
+    }
+
+    @Test
+    void atASessionTheChairRecordsTheHandsOnTheSecretarysRequest() {
+        start(secretary, "editable", LARGE);
+        complete(director, "editable-boss", Map.of("boss", "APPROVE"));
+        Round round = creation.openRound(stage);
+        int seats = round.roll().size();
+        String session = sessions.convened(secretary, round.item().body());
+        clock.moveTo(sessions.planned(session, secretary));
+        send(
+                200,
+                secretary,
+                session + "/attendance",
+                Map.of("data", Map.of("seats", Collections.nCopies(seats, Map.of("mode", "IN_PERSON")))));
+        String point = session + "/items/"
+                + read(secretary, session)
+                        .path("agenda")
+                        .valueStream()
+                        .filter(it -> it.path("item")
+                                .asString("")
+                                .equals(round.item().id().toString()))
+                        .findFirst()
+                        .orElseThrow()
+                        .path("number")
+                        .asInt();
+        send(200, secretary, point + "/open", Map.of());
+        Map<String, Object> hands =
+                Map.of("data", Map.of("hands", Collections.nCopies(seats, Map.of("vote", "APPROVE"))));
+
+        assertThat(send(403, secretary, point + "/show-of-hands", hands).toString())
+                .contains("presentó o corrigió esta solicitud");
+
+        send(200, creation.chair(stage), point + "/show-of-hands", hands);
+        send(200, secretary, session + "/close", Map.of());
     }
 
     @Test
