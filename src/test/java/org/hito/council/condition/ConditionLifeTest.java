@@ -266,6 +266,19 @@ class ConditionLifeTest {
         assertThat(scene.last(item).item().text()).contains("La ley ya no lo pide");
     }
 
+    @Test
+    void aFormerMemberIsNotOfferedALaterVoteOnTheCondition() {
+        Before council = approved();
+        String path = "/conditions/" + only(council).id();
+        scene.run(council.admin(), () -> councils.vacate(council.seats().get(1)));
+
+        String motion = JsonPath.read(
+                body(council.director(), post("/api" + path + "/ask"), "{\"grounds\":\"Ya no aplica\"}"), "$.motion");
+
+        assertThat(body(council.chair(), get("/api" + path), null)).contains(motion);
+        assertThat(body(council.members().get(1), get("/api" + path), null)).doesNotContain(motion);
+    }
+
     /** The director submits a motion, and two of the three members vote. */
     private void asked(Before council, String sent, Vote vote) {
         String path = "/api/conditions/" + only(council).id();

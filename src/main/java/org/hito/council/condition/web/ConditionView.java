@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param lapsed when its due date passed without it being met; a condition that froze money may still be met later
  * @param grounds the reason for the latest return, extension or waiver
  * @param consequence what happens when it lapses
- * @param motion the open round in which the body votes on waiving or extending it, or null
+ * @param motion the open round in which the body votes on waiving or extending it; null if there is none, or if the user may not see it
  * @param may the actions that the user may take now: extend, waive, ask
  */
 public record ConditionView(

@@ -19,6 +19,7 @@ import org.hito.council.condition.ConditionPermissions;
 import org.hito.council.condition.TrackedCondition;
 import org.hito.council.item.LapseConsequence;
 import org.hito.council.round.Round;
+import org.hito.council.round.RoundAccess;
 import org.hito.council.round.RoundList;
 import org.hito.council.round.web.RoundView;
 import org.hito.document.Documents;
@@ -41,6 +42,7 @@ public class ConditionViews implements ApiView<ConditionContext, ConditionView> 
     private final CommunityCalendar calendar;
     private final ConditionAccess access;
     private final Commands commands;
+    private final RoundAccess roundAccess;
 
     ConditionViews(
             RoundList rounds,
@@ -49,7 +51,8 @@ public class ConditionViews implements ApiView<ConditionContext, ConditionView> 
             Documents documents,
             CommunityCalendar calendar,
             ConditionAccess access,
-            Commands commands) {
+            Commands commands,
+            RoundAccess roundAccess) {
         this.rounds = rounds;
         this.initiatives = initiatives;
         this.people = people;
@@ -57,6 +60,7 @@ public class ConditionViews implements ApiView<ConditionContext, ConditionView> 
         this.calendar = calendar;
         this.access = access;
         this.commands = commands;
+        this.roundAccess = roundAccess;
     }
 
     public ConditionView of(TrackedCondition condition) {
@@ -125,7 +129,10 @@ public class ConditionViews implements ApiView<ConditionContext, ConditionView> 
     private @Nullable UUID motion(TrackedCondition it) {
         return it.motion() == null
                 ? null
-                : rounds.last(it.motion()).map(Round::id).orElse(null);
+                : rounds.last(it.motion())
+                        .filter(roundAccess::sees)
+                        .map(Round::id)
+                        .orElse(null);
     }
 
     private ConditionView.@Nullable EvidenceView evidence(TrackedCondition it, Map<UUID, PersonView> names) {
