@@ -60,13 +60,15 @@ class AddStep implements GuidedChange {
     public List<Item> items(DraftFile file) {
         ProcessGraph graph = texts.graph(file);
         return editableSteps.predecessors(file, graph).stream()
-                .map(it -> editableSteps.place(graph, it))
+                .map(it -> editableSteps.place(file, graph, it))
                 .toList();
     }
 
     @Override
     public Prompt prompt(DraftFile file, String after) {
-        List<FormOption> when = new ArrayList<>(List.of(new FormOption(ALWAYS, texts.message("always"))));
+        ProcessGraph graph = texts.graph(file);
+        String always = editableSteps.qualified(file, graph, texts.message("always"), graph.node(after));
+        List<FormOption> when = new ArrayList<>(List.of(new FormOption(ALWAYS, always)));
         conditions.after(file, after).forEach(it -> when.add(new FormOption(it.expression(), it.label())));
         ObjectNode initial = JsonNodeFactory.instance.objectNode().put("condition", ALWAYS);
         initial.putArray("questions")
@@ -79,7 +81,7 @@ class AddStep implements GuidedChange {
         if (file.id().equals(GATE)) {
             return new Prompt(form.without(DifferentPeople.FIELD, "review"), initial);
         }
-        return DifferentPeople.otherReviews(texts.graph(file), "").isEmpty()
+        return DifferentPeople.otherReviews(graph, "").isEmpty()
                 ? new Prompt(form.without(DifferentPeople.FIELD), initial)
                 : new Prompt(form.withDefault(DifferentPeople.FIELD, BooleanNode.TRUE), initial);
     }
@@ -88,7 +90,7 @@ class AddStep implements GuidedChange {
     public DraftFile apply(DraftFile file, String after, ObjectNode answers) {
         BilingualText name = BilingualText.of(answers, "name");
         String who = answers.path("who").asString();
-        FormBuilder form = FormBuilder.create(file, name);
+        FormBuilder form = FormBuilder.create(file, name).after(file, after);
         answers.path("questions").forEach(form::add);
         String decision = answers.path("review").asBoolean(false) ? reviews.ask(form, file.isRequest()) : null;
         StepInsertion.Condition condition = conditions.after(file, after).stream()
@@ -98,6 +100,7 @@ class AddStep implements GuidedChange {
                 .orElse(null);
         ProcessGraph graph = texts.graph(file);
         Element previous = graph.node(after);
+        Element predecessor = editableSteps.predecessor(file, graph, previous, condition);
         Optional<Element> lane = new Lanes(graph).forPerformers(who, assigneeOptions.laneName(who), previous);
         Element task = graph.addTask(
                 "UserTask_" + Identifiers.pascalCase(name.spanish()),
@@ -107,7 +110,7 @@ class AddStep implements GuidedChange {
                 form.id(),
                 who);
         ProcessGraph.setDueDays(task, answers.path("dueDays").asInt(0));
-        new StepInsertion(graph, previous).insert(task, lane, condition);
+        new StepInsertion(graph, predecessor).insert(task, lane, condition);
         if (answers.path(DifferentPeople.FIELD).asBoolean(false)) {
             DifferentPeople.require(graph, task);
         }

@@ -57,12 +57,14 @@ class AnswerConditions {
 
     /** Conditions on the answers of the task and of the tasks that are always done before it. */
     List<Offer> after(DraftFile process, String task) {
+        return offers(process, doneBy(process, task).toList());
+    }
+
+    /** The task, and the steps with a form that are always done before it. */
+    static Stream<Element> doneBy(DraftFile process, String task) {
         ModelXml model = process.xml();
-        return offers(
-                process,
-                withForms(model)
-                        .filter(it -> !reachedWithout(model, ModelXml.id(it)).contains(task))
-                        .toList());
+        return withForms(model)
+                .filter(it -> !reachedWithout(model, ModelXml.id(it)).contains(task));
     }
 
     /** Whether every answer of the process that the expression reads is always given by the end of the task. */

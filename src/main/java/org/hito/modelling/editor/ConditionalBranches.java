@@ -19,6 +19,19 @@ final class ConditionalBranches {
                 .toList();
     }
 
+    /** The node itself, or the gateway that closes the optional branches of which it is the last step. */
+    static Element exit(ProcessGraph graph, Element node) {
+        Optional<Element> next = StepBlock.onward(graph, node).map(graph::target);
+        return around(graph, node).stream()
+                .map(it -> graph.target(skip(graph, graph.source(it)).orElseThrow()))
+                .filter(join -> next.filter(join::equals).isPresent()
+                        && ProcessGraph.is(join, "exclusiveGateway")
+                        && graph.outgoing(join).size() == 1)
+                .findFirst()
+                .map(join -> exit(graph, join))
+                .orElse(node);
+    }
+
     private static Optional<Element> entry(ProcessGraph graph, Element split) {
         List<Element> flows = graph.outgoing(split);
         return flows.size() == 2

@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import org.hito.form.FormField;
 import org.hito.workflow.region.ModelFiles;
+import org.jspecify.annotations.Nullable;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 import org.w3c.dom.Element;
@@ -14,9 +15,11 @@ import org.w3c.dom.Element;
 class EditableSteps {
 
     private final DraftTexts texts;
+    private final AnswerConditions conditions;
 
-    EditableSteps(DraftTexts texts) {
+    EditableSteps(DraftTexts texts, AnswerConditions conditions) {
         this.texts = texts;
+        this.conditions = conditions;
     }
 
     GuidedChange.Item item(ProcessGraph graph, Element node) {
@@ -26,18 +29,33 @@ class EditableSteps {
     }
 
     /** A node as the place for a step to follow. It names the conditions that the step would take over. */
-    GuidedChange.Item place(ProcessGraph graph, Element node) {
+    GuidedChange.Item place(DraftFile file, ProcessGraph graph, Element node) {
+        return new GuidedChange.Item(
+                ModelXml.id(node), qualified(file, graph, item(graph, node).label(), node), "");
+    }
+
+    /**
+     * The node that a step follows directly. In a request, it comes after the limit of the chosen step or vote, so that raising one limit
+     * does not switch off another review. Only a step whose condition needs the chosen step's answers stays inside.
+     */
+    Element predecessor(
+            DraftFile file, ProcessGraph graph, Element chosen, StepInsertion.@Nullable Condition condition) {
+        Element exit = file.isRequest() ? ConditionalBranches.exit(graph, chosen) : chosen;
+        return condition == null || conditions.areAnswered(file, ModelXml.id(exit), condition.expression())
+                ? exit
+                : chosen;
+    }
+
+    /** The label, followed by the conditions that a step after the node would take over. */
+    String qualified(DraftFile file, ProcessGraph graph, String label, Element node) {
         Locale locale = LocaleContextHolder.getLocale();
-        GuidedChange.Item item = item(graph, node);
-        String conditions = ConditionalBranches.around(graph, node).stream()
+        String limits = ConditionalBranches.around(graph, predecessor(file, graph, node, null)).stream()
                 .map(it -> (graph.name(graph.source(it)).in(locale) + " "
                                 + graph.name(it).in(locale))
                         .strip())
                 .filter(it -> !it.isEmpty())
                 .collect(Collectors.joining("; "));
-        return conditions.isEmpty()
-                ? item
-                : new GuidedChange.Item(item.element(), texts.message("only-if", item.label(), conditions), "");
+        return limits.isEmpty() ? label : texts.message("only-if", label, limits);
     }
 
     /** The nodes that a new step can follow. */

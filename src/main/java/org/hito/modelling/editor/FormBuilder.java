@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hito.form.FieldType;
 import org.hito.form.FormField;
 import org.hito.workflow.region.ModelFiles;
@@ -26,6 +27,7 @@ final class FormBuilder {
     private final Map<String, String> english = new HashMap<>();
 
     private Optional<DraftFile> startForm = Optional.empty();
+    private List<DraftFile> earlierForms = List.of();
 
     /** @param takenKeys the keys that new questions must not have */
     private FormBuilder(DraftFile file, FormJson form, Set<String> takenKeys) {
@@ -36,10 +38,16 @@ final class FormBuilder {
 
     static FormBuilder edit(DraftFile file) {
         FormBuilder builder = new FormBuilder(file, file.json(), keysInFolder(file));
-        builder.startForm = DraftFile.all(file.own()).stream()
+        DraftFile.all(file.own()).stream()
                 .filter(it -> it.isRequest() && ModelFiles.usesForm(it.content(), file.id()))
-                .flatMap(it -> it.startForm().stream())
-                .findFirst();
+                .findFirst()
+                .ifPresent(request -> {
+                    builder.startForm = request.startForm();
+                    request.xml().all("userTask").stream()
+                            .filter(it -> request.formOf(it).name().equals(file.name()))
+                            .findFirst()
+                            .ifPresent(it -> builder.after(request, ModelXml.id(it)));
+                });
         return builder;
     }
 
@@ -68,6 +76,15 @@ final class FormBuilder {
                 .collect(Collectors.toCollection(HashSet::new));
     }
 
+    /** In a request, the figures and files of this step and of those before it are repeated too. */
+    FormBuilder after(DraftFile process, String step) {
+        earlierForms = AnswerConditions.doneBy(process, step)
+                .map(process::formOf)
+                .filter(it -> process.isRequest() && it.exists())
+                .toList();
+        return this;
+    }
+
     String id() {
         return file.id();
     }
@@ -75,7 +92,7 @@ final class FormBuilder {
     /** Adds the question that an administrator has described in one of the editor's forms. */
     void add(JsonNode question) {
         BilingualText label = BilingualText.of(question, "label");
-        Optional<ObjectNode> first = askedAtStart(label);
+        Optional<ObjectNode> first = askedBefore(label);
         if (first.isPresent()) {
             repeat(first.get(), label);
             return;
@@ -95,21 +112,27 @@ final class FormBuilder {
         options.forEach(it -> addOption(field, FormJson.freeValue(field, it.spanish()), it));
     }
 
-    /** The field with this label in the start form of the request that this form belongs to. */
-    private Optional<ObjectNode> askedAtStart(BilingualText label) {
-        return startForm.stream()
-                .filter(it -> !it.name().equals(file.name()))
+    /** The field with this label in the start form of the request that this form belongs to, or such a figure or file of an earlier step. */
+    private Optional<ObjectNode> askedBefore(BilingualText label) {
+        return Stream.concat(
+                        withLabel(startForm.stream(), label),
+                        withLabel(earlierForms.stream(), label)
+                                .filter(it -> it.path("type").asString("").matches("number|filepicker")))
+                .findFirst();
+    }
+
+    private Stream<ObjectNode> withLabel(Stream<DraftFile> forms, BilingualText label) {
+        return forms.filter(it -> !it.name().equals(file.name()))
                 .flatMap(it -> it.json().questions().entrySet().stream())
                 .filter(it -> !form.questions().containsKey(it.getKey())
                         && it.getKey().equals(it.getValue().path("key").asString("")))
                 .map(Map.Entry::getValue)
                 .filter(it -> FormJson.label(it)
                         .strip()
-                        .equalsIgnoreCase(label.spanish().strip()))
-                .findFirst();
+                        .equalsIgnoreCase(label.spanish().strip()));
     }
 
-    /** A later step shows the requester's answer, and cannot change what earlier steps have approved. */
+    /** A later step shows the earlier answer, and cannot change what earlier steps have approved. */
     private void repeat(ObjectNode first, BilingualText label) {
         ObjectNode copy = first.deepCopy().put("readonly", true);
         copy.remove(List.of("validate", "conditional", "defaultValue"));

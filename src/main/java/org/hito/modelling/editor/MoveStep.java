@@ -55,7 +55,7 @@ class MoveStep implements GuidedChange {
         ProcessGraph graph = texts.graph(file);
         StepBlock block = StepBlock.of(graph, graph.node(task)).orElseThrow();
         List<FormOption> options = destinations(file, block, editableSteps.predecessors(file, graph))
-                .map(it -> editableSteps.place(graph, it))
+                .map(it -> editableSteps.place(file, graph, it))
                 .map(it -> new FormOption(it.element(), it.label()))
                 .toList();
         return new Prompt(texts.editorForm("move").withChoice("after", options), JsonNodeFactory.instance.objectNode());
@@ -67,11 +67,13 @@ class MoveStep implements GuidedChange {
         Element task = graph.node(id);
         Element previous = graph.node(answers.path("after").asString());
         StepBlock block = StepBlock.of(graph, task).orElseThrow();
+
         Optional<Element> lane = new Lanes(graph).of(task);
         StepInsertion.Condition condition = block.condition().orElse(null);
         String decision = block.isReview() ? ReviewLoop.decisionKey(block) : null;
         block.remove();
-        new StepInsertion(graph, previous).insert(task, lane, condition);
+        new StepInsertion(graph, editableSteps.predecessor(texts.withGraph(file, graph), graph, previous, condition))
+                .insert(task, lane, condition);
         DraftFile draft = decision == null ? file : reviews.add(file, graph, task, decision, previous);
         return editableSteps.withoutUnusedForms(texts.withGraph(draft, graph), block.refusals());
     }

@@ -40,9 +40,10 @@ public final class GuidedEditor {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        EditableSteps editableSteps = new EditableSteps(texts);
+
         AssigneeOptions assigneeOptions = new AssigneeOptions(mock(Assignees.class), messages);
         AnswerConditions conditions = new AnswerConditions(texts);
+        EditableSteps editableSteps = new EditableSteps(texts, conditions);
         ReviewLoop reviews = new ReviewLoop(texts);
         requests = new RequestProcessGenerator(texts, assigneeOptions, reviews);
         changes = new GuidedChanges(List.of(

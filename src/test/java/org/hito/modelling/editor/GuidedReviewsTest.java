@@ -2,12 +2,11 @@ package org.hito.modelling.editor;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.hito.form.FormField;
-import org.hito.form.FormOption;
 import org.hito.workflow.engine.ModelChecks;
 import org.hito.workflow.region.ModelFault;
 import org.junit.jupiter.api.BeforeEach;
@@ -52,16 +51,54 @@ class GuidedReviewsTest {
     }
 
     @Test
-    void aPlaceBehindALimitSaysSo() {
+    void aStepOfARequestTakesOverNoLimitFromTheOneBeforeIt() {
         request = editor.createRequest(
-                "{name:'Viaje',starters:['professional'],review:'ALWAYS',who:'director',vote:'ABOVE',voteLimit:20}");
+                "{name:'Viaje',starters:['professional'],review:'ABOVE',reviewLimit:5,who:'director',vote:'ABOVE',voteLimit:20}");
 
-        assertThat(editor.form("move", request, "UserTask_Review")
-                        .field("after")
+        editor.apply("step", request, "UserTask_Review", LEGAL.formatted(",condition:'amount >=',limit:50"))
+                .apply("move", request, "UserTask_Review", "{after:'CallActivity_Vote'}");
+
+        ProcessGraph graph = graph();
+        assertThat(Stream.of("UserTask_Legal", "CallActivity_Vote", "UserTask_Review")
+                        .map(it -> ConditionalBranches.around(graph, graph.node(it)).stream()
+                                .map(ProcessGraph::condition)
+                                .toList()))
+                .containsExactly(List.of("amount >= 50"), List.of("amount > 20"), List.of("amount > 5"));
+        assertThat(faults()).isEmpty();
+    }
+
+    @Test
+    void aPlaceInAPhaseNamesTheConditionThatAStepTakesOver() {
+        String phase = "bpmn/creation/phase-mobilisation.bpmn";
+        editor.apply(
+                        "step",
+                        phase,
+                        "UserTask_FormulateHypothesis",
+                        "{name:'Cotizar',instructions:'Cotice',who:'director',questions:[{label:'Precio',type:'NUMBER',required:true}]}")
+                .apply("step", phase, "UserTask_Cotizar", LEGAL.formatted(",condition:'precio >=',limit:50"));
+
+        assertThat(editor.form("step", phase, "UserTask_Legal")
+                        .field("condition")
                         .orElseThrow()
-                        .options())
-                .extracting(FormOption::value, it -> it.label().endsWith("? > 20)"))
-                .containsExactly(tuple("CallActivity_Vote", true), tuple("Gateway_AfterVote", false));
+                        .options()
+                        .get(0)
+                        .label())
+                .endsWith(": Precio ≥ 50)");
+    }
+
+    @Test
+    void aQuestionThatRepeatsAnEarlierStepsFigureIsReadOnly() {
+        String price = "questions:[{label:'Precio final',type:'NUMBER',required:true}]";
+        editor.apply("step", request, START, LEGAL.formatted("," + price))
+                .apply(
+                        "step",
+                        request,
+                        "UserTask_Review",
+                        "{name:'Pagar',instructions:'Pague',who:'secretary',%s}".formatted(price));
+
+        assertThat(editor.file("forms/requests/pagar.form").schema().flatMap(it -> it.field("precioFinal")))
+                .hasValueSatisfying(it -> assertThat(it.readonly()).isTrue());
+        assertThat(faults()).isEmpty();
     }
 
     @Test
