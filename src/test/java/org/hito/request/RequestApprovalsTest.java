@@ -67,6 +67,7 @@ class RequestApprovalsTest extends ReleaseTestBase {
             Map<String, String> files = new TreeMap<>();
             Stream.of(shortcut(), editable(), fourEyes(), parallel(), quoted()).forEach(it -> files.putAll(it.texts()));
             files.putAll(guidedWithOldFlaw());
+            files.putAll(sharedForm());
             activate(files);
         }
         stage = creation.registered();
@@ -113,6 +114,24 @@ class RequestApprovalsTest extends ReleaseTestBase {
                 .end("No")
                 .flows("Start > Boss", "Boss? > No", "Boss? > Vote : boss == 'APPROVE'")
                 .flows("Vote? > No", "Vote? > Pay : councilApproved", "Pay > Yes");
+    }
+
+    private static Map<String, String> sharedForm() {
+        DrawnRequest drawn = new DrawnRequest("shared")
+                .review("First", "director")
+                .review("Second", "secretary")
+                .end("Yes")
+                .end("No")
+                .flows(
+                        "Start > First",
+                        "First? > No",
+                        "First? > Second : first == 'APPROVE'",
+                        "Second? > No",
+                        "Second? > Yes : first == 'APPROVE'");
+        Map<String, String> files = drawn.texts();
+        files.remove("forms/requests/shared-second.form");
+        files.computeIfPresent(drawn.file(), (name, model) -> model.replace("shared-second", "shared-first"));
+        return files;
     }
 
     private static DrawnRequest fourEyes() {
@@ -305,6 +324,18 @@ class RequestApprovalsTest extends ReleaseTestBase {
 
         send(200, creation.chair(stage), point + "/show-of-hands", hands);
         send(200, secretary, session + "/close", Map.of());
+    }
+
+    @Test
+    void twoReviewsThatShareAFormAreBothShown() {
+        String path = start(requester, "shared", SMALL);
+
+        complete(director, "shared-first", Map.of("first", "APPROVE"));
+        complete(secretary, "shared-first", Map.of("first", "APPROVE"));
+
+        assertThat(read(requester, "/api" + path).path("steps").valueStream().map(it -> it.path("title")
+                        .asString()))
+                .containsExactly("Start", "First", "First");
     }
 
     @Test

@@ -51,6 +51,7 @@ final class BypassCheck {
                 .filter(it -> reviews.membersRepeat(step))
                 .or(() -> Optional.of("bypass-requester").filter(it -> reviews.isDecidedByRequester(step)))
                 .or(() -> Optional.of("bypass-answered").filter(it -> reviews.isAnsweredByRequester(step)))
+                .or(() -> Optional.of("bypass-new-figure").filter(it -> reviews.addsUnreadFigure(step)))
                 .map(it -> ModelFault.notice(file, step.getId(), it).along(List.of(step.getId())));
     }
 
@@ -81,10 +82,27 @@ final class BypassCheck {
         Stream<ModelFault> approvals = passedBefore(step)
                 .filter(it -> isApproval(it) && !reviews.later(it.id()).containsAll(edits.values()))
                 .flatMap(it -> around(it, step, limitsReviewer, "bypass-review"));
-        return Stream.concat(limits, approvals).findFirst().or(() -> Optional.of(step)
-                .filter(reviews::isReview)
-                .flatMap(it -> escape(step, isLimit.or(this::isApproval)))
-                .map(it -> notice("bypass-reviewer", index.node(step), step, it)));
+        // A figure that was worked out from the request is as old as the answers that it was worked out from.
+        Stream<ModelFault> figures = passedBefore(step)
+                .filter(it -> reviews.isCorrection(step) && reviews.feedsLimit(it.id()))
+                .filter(it -> reviews.variables().setBy(it.id()).stream()
+                        .noneMatch(answer -> edits.containsKey(answer.name())))
+                .flatMap(it -> around(it, step, node -> false, "bypass-review"));
+        return Stream.of(limits, approvals, figures)
+                .flatMap(it -> it)
+                .findFirst()
+                .or(() -> unchecked(step, isLimit.or(this::isApproval)));
+    }
+
+    /** Nobody looks at the change, although it is a reviewer's, or comes after somebody else's step, such as a signature. */
+    private Optional<ModelFault> unchecked(String step, Predicate<Node> isCheck) {
+        if (reviews.isReview(step)) {
+            return escape(step, isCheck).map(it -> notice("bypass-reviewer", index.node(step), step, it));
+        }
+        return passedBefore(step)
+                .filter(it -> reviews.isOthersStep(it.id()))
+                .flatMap(it -> around(it, step, isCheck.or(node -> reviews.isOthersStep(node.id())), "bypass-review"))
+                .findFirst();
     }
 
     private Stream<ModelFault> around(Node passed, String step, Predicate<Node> alsoSafe, String key) {

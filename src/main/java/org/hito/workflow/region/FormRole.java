@@ -11,7 +11,7 @@ import java.util.Set;
  * @param review whether its answer can send work back or deny it, or its task has the property {@code review}
  * @param ofRequester whether the requester fills it in
  * @param repeated the keys of its editable fields that replace an earlier form's answer, each with that form
- * @param figures the keys of a review's numbers in a request. Unlike its other answers, they are part of what others approve
+ * @param figures the keys of its numbers in a request. They are part of what others approve, also in a review
  * @param later the forms of the steps that follow a review, which the review does not cover
  */
 public record FormRole(
@@ -50,10 +50,6 @@ public record FormRole(
         Map<String, String> both = new HashMap<>(other.repeated);
         both.putAll(repeated);
         return new FormRole(
-                review || other.review,
-                ofRequester || other.ofRequester,
-                both,
-                review ? figures : other.figures,
-                review ? later : other.later);
+                review || other.review, ofRequester || other.ofRequester, both, figures, review ? later : other.later);
     }
 }

@@ -91,7 +91,8 @@ final class ProcessReviews {
                 .filter(it -> isOwnForm(ModelFiles.formRef(it)))
                 .map(it -> Map.entry(
                         ModelFiles.formRef(it),
-                        new FormRole(false, isOfRequester(it), repeated(it), Set.of(), Set.of())));
+                        new FormRole(
+                                false, isOfRequester(it), repeated(it), figures(ModelFiles.formRef(it)), Set.of())));
         Stream<Map.Entry<String, FormRole>> ofReviews = reviewForms.entrySet().stream()
                 .flatMap(review -> review.getValue().stream()
                         .map(form -> Map.entry(
@@ -161,6 +162,37 @@ final class ProcessReviews {
                 .filter(it -> !edits(step).containsKey(it));
     }
 
+    /** Whether a correction asks for a figure under a new key, while the limits go on reading another. */
+    boolean addsUnreadFigure(FlowNode step) {
+        Set<String> read = own.names();
+        return isOfRequester(step)
+                && isCorrection(step.getId())
+                && !ModelFiles.formRef(step).equals(startForm)
+                && own.all().stream().anyMatch(it -> it.kind() == Kind.NUMBER)
+                && nested(fields(step))
+                        .anyMatch(it -> isFigure(it)
+                                && !read.contains(it.path())
+                                && !edits(step).containsKey(it.path()));
+    }
+
+    /** Whether somebody other than the requester enters a figure here that a limit reads. */
+    boolean feedsLimit(String id) {
+        return isOthersStep(id)
+                && own.setBy(id).stream()
+                        .anyMatch(it -> it.kind() == Kind.NUMBER
+                                && !repeated.getOrDefault(id, Map.of()).containsKey(it.name()));
+    }
+
+    /** Whether it is a step of a request that somebody other than the requester does. */
+    boolean isOthersStep(String id) {
+        return isRequest() && index.node(id).element() instanceof UserTask task && !isOfRequester(task);
+    }
+
+    private static Stream<FormField> nested(Stream<FormField> fields) {
+        return fields.filter(it -> !it.readonly())
+                .flatMap(it -> Stream.concat(Stream.of(it), nested(it.children().stream())));
+    }
+
     private Map<String, String> repeated(FlowNode step) {
         return repeated.getOrDefault(step.getId(), Map.of());
     }
@@ -214,7 +246,7 @@ final class ProcessReviews {
     /** In a request, the same key means the same answer. Decisions, comments and confirmations belong to their own step. */
     private boolean isCarriedOver(FlowNode earlier, FormField field, FlowNode step) {
         boolean ofReview = isReview(earlier.getId());
-        boolean personal = field.type() == FieldType.TEXTAREA
+        boolean personal = (field.type() == FieldType.TEXTAREA && (!field.required() || isReview(step.getId())))
                 || field.type() == FieldType.CHECKBOX
                 || (ofReview && (field.type().isText() || isReview(step.getId())))
                 || own.setBy(step.getId()).stream()

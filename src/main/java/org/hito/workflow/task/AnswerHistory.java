@@ -155,18 +155,28 @@ public final class AnswerHistory {
     }
 
     /**
-     * Those who may not give an approval: the {@link #writers}, and whoever changed a figure or a repeated answer in another form.
+     * Those who may not give an approval: the {@link #writers}, whoever entered a figure in a step that is no review, and
+     * whoever changed a figure or a repeated answer in another review.
      *
      * @param form the review's own form, or null for the council's vote
      */
     public Set<UUID> excludedFromApproving(@Nullable String form) {
         Set<UUID> excluded = new HashSet<>(writers());
+        entries.stream().filter(this::addsFigure).forEach(it -> excluded.add(it.author()));
         changes.stream()
                 .filter(it -> !it.cause().form().equals(form))
                 .filter(it -> it.answer().after().isNumber()
                         || !it.step().form().equals(it.cause().form()))
                 .forEach(it -> excluded.add(it.cause().author()));
         return excluded;
+    }
+
+    private boolean addsFigure(FormEntry entry) {
+        FormRole role = roles.apply(entry);
+        return !role.review()
+                && role.figures().stream()
+                        .anyMatch(it ->
+                                entry.data().hasNonNull(it) && !role.repeated().containsKey(it));
     }
 
     boolean hasChangesAfter(Instant moment) {

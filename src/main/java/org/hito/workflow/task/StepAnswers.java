@@ -1,5 +1,6 @@
 package org.hito.workflow.task;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -67,7 +68,19 @@ public class StepAnswers {
 
     /** The latest answers to the chamber's own steps among all entries of a record. */
     public List<DoneStep> own(List<FormEntry> all) {
-        return of(FormEntry.latest(all).stream().filter(FormEntry::isOwnStep).toList(), all);
+        return of(
+                FormEntry.versions(all).stream()
+                        .filter(it -> it.get(0).isOwnStep())
+                        .flatMap(this::latest)
+                        .toList(),
+                all);
+    }
+
+    /** Two reviews that share a form are two steps, while a correction replaces the form's earlier answers. */
+    private Stream<FormEntry> latest(List<FormEntry> versions) {
+        Map<String, FormEntry> byStep = new LinkedHashMap<>();
+        versions.forEach(it -> byStep.put(reviews.isReview(it) ? it.element() : "", it));
+        return byStep.values().stream();
     }
 
     List<DoneStep> waived(String businessKey) {

@@ -157,6 +157,53 @@ class BypassCheckTest {
     }
 
     @Test
+    void aCorrectionWithAFigureThatNoLimitReadsIsReported() {
+        request.review("Boss", "director")
+                .task("Correct", "requester", PRICE)
+                .gateway("Limit")
+                .vote("Vote")
+                .flows("Start > Boss", "Boss? > Limit : boss == 'APPROVE'", "Boss? > Correct", "Correct > Boss")
+                .flows("Limit > Yes", "Limit > Vote : amount > 5", "Vote? > Yes : councilApproved", "Vote? > No");
+
+        assertThat(bypasses(request)).extracting(ModelFault::key).containsExactly("bypass-new-figure");
+    }
+
+    @Test
+    void aCorrectionThatSkipsTheStepWhoseFigureTheLimitReadsIsReported() {
+        request.task("Quote", "secretary", PRICE.replace("}", ",'validate':{'required':true}}"))
+                .review("Boss", "director")
+                .correction("Correct")
+                .gateway("Limit")
+                .vote("Vote")
+                .flows(
+                        "Start > Quote",
+                        "Quote > Boss",
+                        "Boss? > Limit : boss == 'APPROVE'",
+                        "Boss? > Correct",
+                        "Correct > Boss")
+                .flows("Limit > Yes", "Limit > Vote : price > 5", "Vote? > Yes : councilApproved", "Vote? > No");
+
+        assertThat(bypasses(request))
+                .extracting(ModelFault::element, it -> it.arguments().get(0))
+                .containsExactly(tuple("Correct", "Quote"));
+    }
+
+    @Test
+    void aChangeAfterASignatureThatNobodyElseSeesIsReported() {
+        DrawnRequest signed = new DrawnRequest("buy")
+                .end("Yes")
+                .task(
+                        "Sign",
+                        "director",
+                        "{'type':'checkbox','key':'signed','label':'Firmo','validate':{'required':true}}")
+                .correction("Finish")
+                .flows("Start > Sign", "Sign > Finish", "Finish > Yes");
+        assertThat(bypasses(signed))
+                .extracting(ModelFault::element, it -> it.arguments().get(0))
+                .containsExactly(tuple("Finish", "Sign"));
+    }
+
+    @Test
     void membersWhoCanEnterAnotherAmountAreReported() {
         request.review("Boss", "director")
                 .task("Each", "professional", AMOUNT)

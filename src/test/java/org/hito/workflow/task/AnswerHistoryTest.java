@@ -28,6 +28,8 @@ class AnswerHistoryTest {
             new FormRole(true, false, REPEATS_AMOUNT, Set.of(), Set.of()),
             "quote",
             new FormRole(true, false, Map.of(), Set.of("price"), Set.of()),
+            "offer",
+            new FormRole(false, false, Map.of(), Set.of("price"), Set.of()),
             "adjust",
             new FormRole(false, false, Map.of("price", "quote"), Set.of(), Set.of()),
             "order",
@@ -124,14 +126,14 @@ class AnswerHistoryTest {
     }
 
     @Test
-    void whoeverCorrectsAFigureOfTheirOwnStepDoesNotApprove() {
-        submit(BETO, "offer", "{'price':1,'note':'A'}");
-        submit(BETO, "offer", "{'price':1,'note':'B'}");
+    void whoeverEntersAFigureOutsideAReviewDoesNotApprove() {
+        submit(BETO, "offer", "{'note':'A'}");
+        submit(BETO, "offer", "{'note':'B'}");
         assertThat(history().excludedFromApproving("legal")).isEmpty();
 
-        submit(BETO, "offer", "{'price':90,'note':'B'}");
+        submit(ANA, "offer", "{'price':90,'note':'B'}");
 
-        assertThat(history().excludedFromApproving("legal")).containsExactly(BETO);
+        assertThat(history().excludedFromApproving("legal")).containsExactly(ANA);
         assertThat(history().writers()).isEmpty();
     }
 
