@@ -64,6 +64,8 @@ public class DateMoves {
             MILESTONE,
             "operation.action-moved",
             new Fields("/planAction", "/end/before", "/end/after"),
+            "operation.action-corrected",
+            new Fields("/planAction", "/actionEnd/before", "/actionEnd/after"),
             "actor.contribution-rescheduled",
             new Fields("/contribution", "/dueBefore", "/due"));
 

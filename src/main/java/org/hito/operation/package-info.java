@@ -4,6 +4,7 @@
  */
 @ApplicationModule(
         allowedDependencies = {
+            "annulment",
             "annulment :: batch",
             "audit",
             "audit :: record",

@@ -92,7 +92,26 @@ final class InitiativeOperations {
                     .where("year", APPROVED)
                     .when(it -> it.subject("year").isObject())
                     .form("add-action?initiative={initiative}")
+                    .creates("action")
                     .weight(2),
+            post(ACTION + "/drop")
+                    .where("initiative", OPERATING)
+                    .where("year", APPROVED)
+                    .grounds(),
+            post(ONE + "/years/{year}/amendments")
+                    .by(Who.DIRECTOR)
+                    .where("initiative", OPERATING)
+                    .where("year", APPROVED)
+                    .with(it -> it.chamber.chance(30)
+                            ? Map.of("grounds", it.grounds(), "goal", it.chamber.unique("Otro objetivo"))
+                            : Map.of("grounds", it.grounds()))
+                    .weight(2),
+            post(ONE + "/years")
+                    .where("initiative", OPERATING)
+                    .when(it -> it.chamber.today().getMonthValue() >= 9)
+                    .with(it -> Map.of("year", it.chamber.today().getYear() + 1))
+                    .weight(6),
+            post(ONE + "/years/{year}/discard").where("year", is("/status", "PLANNING")),
             post(ACTION + "/preview")
                     .where("initiative", OPERATING)
                     .where("year", APPROVED)

@@ -32,6 +32,7 @@ final class PassingTime {
             "PaymentReminderScheduler.remind",
             "ImportConfirmationJob.ask",
             "DecisionReviewReminders.sendReminders",
+            "YearEndReminders.remind",
             "BulkMigrationWorker.drain");
 
     private static final int MOST_JOBS = 2_000;

@@ -136,7 +136,7 @@ public class ReportLoader {
         Map<UUID, List<PendingDecision>> pendingOf =
                 pending.of(lines).stream().collect(groupingBy(PendingDecision::initiative));
         Map<UUID, List<Decision>> decisionsOf = decisions.ofEach(ids, decided.from(), decided.to(), Integer.MAX_VALUE);
-        Map<UUID, RunningYear> yearOf = years.of(ids);
+        Map<UUID, RunningYear> yearOf = years.in(ids, period.year());
         Map<UUID, List<RatedIndicator>> indicatorsOf = indicators(lines, period);
         Map<UUID, List<ProjectSummary>> projectsOf =
                 projects.in(ids).stream().collect(groupingBy(ProjectSummary::initiative));

@@ -30,6 +30,7 @@ class ClosureSummaryReader implements ClosureSummaries {
     public Optional<ClosureSummary> summaryOf(Initiative initiative) {
         return entries.newest(initiative.id(), "close-in-order")
                 .flatMap(it -> operatingYearRepository.of(initiative.id()).stream()
+                        .filter(year -> year.id().toString().equals(it.businessKey()))
                         .findFirst()
                         .map(last -> new ClosureSummary(
                                 calendar.dayOf(it.at()),

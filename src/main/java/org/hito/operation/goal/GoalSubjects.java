@@ -19,7 +19,7 @@ public class GoalSubjects implements SubjectLoader<GoalSubject> {
 
     static final String ALL =
             """
-            (SELECT a.id, 'ACTION' AS kind, y.initiative, a.name AS title, y.status <> 'CLOSED' AS counts,
+            (SELECT a.id, 'ACTION' AS kind, y.initiative, a.name AS title, y.status <> 'CLOSED' AND a.dropped_on IS NULL AS counts,
                     '/initiatives/' || y.initiative || '/years/' || y.year || '#action-' || a.id AS path
              FROM operation_action a JOIN operation_year y ON y.id = a.year
              UNION ALL SELECT id, 'PROJECT', initiative, name, status <> 'KILLED', '/projects/' || id FROM project_view

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.stream.IntStream;
 
 /**
@@ -30,6 +31,23 @@ public record ActionDependencies(List<Set<Integer>> awaited) {
             awaited.add(before);
         }
         return new ActionDependencies(awaited);
+    }
+
+    /** The actions that wait for one that leaves the plan, as they are without it. */
+    public static List<YearAction> releasedBy(UUID leaving, List<YearAction> plan) {
+        List<Set<Integer>> awaited = of(plan).awaited();
+        List<YearAction> released = new ArrayList<>();
+        for (int i = 0; i < plan.size(); i++) {
+            List<UUID> before =
+                    awaited.get(i).stream().map(it -> plan.get(it).id()).toList();
+            if (before.contains(leaving)) {
+                released.add(plan.get(i)
+                        .waitingOnlyFor(before.stream()
+                                .filter(it -> !it.equals(leaving))
+                                .toList()));
+            }
+        }
+        return released;
     }
 
     /** The actions in topological order. Those blocked by a cycle are omitted. */

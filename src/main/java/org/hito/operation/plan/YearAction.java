@@ -2,6 +2,7 @@ package org.hito.operation.plan;
 
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Objects;
@@ -129,6 +130,30 @@ public record YearAction(
                 money,
                 indicator,
                 value,
+                progress,
+                status,
+                note);
+    }
+
+    /** A copy that costs the share of its money that is not yet done, in whole pesos. */
+    YearAction withRemainingCost() {
+        BigDecimal rest = money == null
+                ? null
+                : money.multiply(BigDecimal.valueOf(WHOLE - progress))
+                        .divide(BigDecimal.valueOf(WHOLE), 0, RoundingMode.HALF_UP);
+        return new YearAction(
+                id,
+                name,
+                axis,
+                deliverable,
+                owner,
+                start,
+                end,
+                waits,
+                waitsFor,
+                rest,
+                indicator,
+                baseline,
                 progress,
                 status,
                 note);

@@ -7,6 +7,7 @@ import org.hito.command.Target;
 import org.hito.identity.People;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Team;
+import org.hito.initiative.TeamAccess;
 import org.hito.initiative.TeamRole;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.plan.YearActions;
@@ -25,13 +26,24 @@ public class ActionAccess implements SubjectLoader<PlannedAction> {
     private final Initiatives initiatives;
     private final Team team;
     private final People people;
+    private final TeamAccess teamAccess;
+    private final OperatingYearRepository repository;
 
-    ActionAccess(VisibleYears years, YearActions actions, Initiatives initiatives, Team team, People people) {
+    ActionAccess(
+            VisibleYears years,
+            YearActions actions,
+            Initiatives initiatives,
+            Team team,
+            People people,
+            OperatingYearRepository repository,
+            TeamAccess teamAccess) {
         this.years = years;
         this.actions = actions;
         this.initiatives = initiatives;
         this.team = team;
         this.people = people;
+        this.repository = repository;
+        this.teamAccess = teamAccess;
     }
 
     @Override
@@ -62,6 +74,15 @@ public class ActionAccess implements SubjectLoader<PlannedAction> {
         return goesOn(operatingYear, permission);
     }
 
+    /** The director and the professional change an approved plan, also before its year begins. */
+    Permission permissionToChange(OperatingYear year) {
+        return teamAccess
+                .permission(year.initiative())
+                .unless(
+                        year.status() != YearStatus.APPROVED,
+                        () -> new StateConflict("problem.year-is." + year.status(), String.valueOf(year.number())));
+    }
+
     /** Whether the year's actions accept reports from anybody now. */
     Permission goesOn(OperatingYear operatingYear) {
         return goesOn(operatingYear, Permission.granted());
@@ -76,7 +97,10 @@ public class ActionAccess implements SubjectLoader<PlannedAction> {
                 .unless(
                         operatingYear.status() != YearStatus.APPROVED,
                         () -> new StateConflict(
-                                "problem.year-is." + operatingYear.status(), String.valueOf(operatingYear.number())));
+                                "problem.year-is." + operatingYear.status(), String.valueOf(operatingYear.number())))
+                .unless(
+                        repository.isAhead(operatingYear),
+                        () -> new StateConflict("problem.year-not-begun", String.valueOf(operatingYear.number())));
     }
 
     static YearAction in(List<YearAction> plan, UUID id) {

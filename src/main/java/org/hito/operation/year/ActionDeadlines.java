@@ -29,7 +29,7 @@ class ActionDeadlines implements DeadlineSource {
                 SELECT a.id, a.ends_on AS day, a.name AS title, d.initiative,
                   '/initiatives/' || d.initiative || '/years/' || d.year || CASE WHEN %s THEN '/actions/' ELSE '#action-' END || a.id AS path
                 FROM operation_action a JOIN operation_year d ON d.id = a.year
-                WHERE a.status <> 'DONE' AND (a.year IN (SELECT id FROM operation_year WHERE status = 'APPROVED')) IS TRUE
+                WHERE a.status <> 'DONE' AND a.dropped_on IS NULL AND (a.year IN (SELECT id FROM operation_year WHERE status = 'APPROVED')) IS TRUE
                 """
                 .formatted(owners());
     }

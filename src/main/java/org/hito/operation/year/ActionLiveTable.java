@@ -24,10 +24,11 @@ final class ActionLiveTable {
                 .date("end", "it.ends_on")
                 .code("status", "it.status", "export.action")
                 .integer("progress", "it.progress")
-                .flag("late", "it.status <> 'DONE' AND it.ends_on < :today")
-                .decimal("budget", "it.money")
+                .flag("late", "it.status <> 'DONE' AND it.dropped_on IS NULL AND it.ends_on < :today")
+                .decimal("budget", "CASE WHEN it.dropped_on IS NULL THEN it.money END")
                 .text("currency", "'COP'")
                 .text("indicatorName", "it.indicator")
-                .text("note", "it.note");
+                .text("note", "it.note")
+                .date("droppedOn", "it.dropped_on");
     }
 }

@@ -1,7 +1,7 @@
 package org.hito.operation.year;
 
+import java.math.BigDecimal;
 import java.util.List;
-import java.util.Optional;
 import org.hito.audit.AuditLog;
 import org.hito.command.CommandRoute;
 import org.hito.form.FieldError;
@@ -41,24 +41,27 @@ public class AddAction implements FormCommand<Initiative, YearAction> {
     private final YearActions actions;
     private final CommunityCalendar calendar;
     private final AuditLog auditLog;
+    private final PlanEdits edits;
 
     AddAction(
             TeamAccess team,
             OperatingYearRepository operatingYearRepository,
             YearActions actions,
             CommunityCalendar calendar,
-            AuditLog auditLog) {
+            AuditLog auditLog,
+            PlanEdits edits) {
         this.team = team;
         this.operatingYearRepository = operatingYearRepository;
         this.actions = actions;
         this.calendar = calendar;
         this.auditLog = auditLog;
+        this.edits = edits;
     }
 
     @Override
     public Permission permission(Initiative initiative) {
         Permission member = team.permission(initiative);
-        return member.unless(member.isGranted() && running(initiative).isEmpty(), AddAction::noRunningYear);
+        return member.unless(member.isGranted() && approved(initiative).isEmpty(), AddAction::noRunningYear);
     }
 
     @Override
@@ -72,29 +75,42 @@ public class AddAction implements FormCommand<Initiative, YearAction> {
     public YearAction execute(Initiative initiative, FormInput input) {
         YearAction action =
                 input.validate(AddActionForm.class, AddAction::endsBeforeStart).action();
-        OperatingYear operatingYear = operatingYearRepository.change(
-                running(initiative).orElseThrow(AddAction::noRunningYear).id(), OperatingYear::requireUnderWay);
-        int position = actions.of(operatingYear.id()).size();
+        OperatingYear operatingYear =
+                operatingYearRepository.change(yearOf(initiative, action).id(), OperatingYear::requireUnderWay);
+        int position = actions.reportRows(operatingYear.id()).size();
         // The quarterly report has one row for each action.
         if (position >= RowRule.MAX_ROWS) {
             throw new StateConflict("problem.plan-full", RowRule.MAX_ROWS);
         }
+        edits.checkCost(operatingYear, BigDecimal.ZERO, PlanComparison.cost(action));
         actions.add(operatingYear.id(), position, action);
         auditLog.record(PlanActionAudit.added(operatingYear, "operation.action-added", action)
                 .with("owner", action.owner())
                 .with("date", action.end().toString())
                 .with("data", input.data())
                 .reference(input.form().reference()));
+        edits.changed(operatingYear);
         return action;
     }
 
-    private Optional<OperatingYear> running(Initiative initiative) {
-        return operatingYearRepository.of(initiative.id()).stream()
+    private List<OperatingYear> approved(Initiative initiative) {
+        return operatingYearRepository.open(initiative.id()).stream()
                 .filter(it -> it.status() == YearStatus.APPROVED)
-                .findFirst();
+                .toList();
     }
 
-    private static List<FieldError> endsBeforeStart(Answers answers) {
+    /** The running year, unless the action starts in next year, whose plan is already approved. */
+    private OperatingYear yearOf(Initiative initiative, YearAction action) {
+        List<OperatingYear> approved = approved(initiative);
+        return approved.stream()
+                .filter(it -> !it.hasBegun(calendar.today())
+                        && it.number() == action.start().getYear())
+                .findFirst()
+                .or(() -> OperatingYear.running(approved, calendar.today()))
+                .orElseThrow(AddAction::noRunningYear);
+    }
+
+    static List<FieldError> endsBeforeStart(Answers answers) {
         return answers.day("start")
                 .map(start -> answers.notBefore("end", start))
                 .orElse(List.of());

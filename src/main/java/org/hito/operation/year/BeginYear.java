@@ -46,14 +46,23 @@ class BeginYear {
         this.clock = clock;
     }
 
+    /** Does nothing while a year is open. */
     @Transactional(propagation = Propagation.MANDATORY)
     void execute(UUID initiative) {
+        if (operatingYearRepository.open(initiative).isEmpty()) {
+            next(initiative);
+        }
+    }
+
+    /** Begins the year after the newest one, whether or not that is still open. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    void next(UUID initiative) {
         LocalDate today = calendar.today();
         Optional<OperatingYear> before =
                 operatingYearRepository.of(initiative).stream().findFirst();
         Optional<OperatingYear> again = before.filter(it -> it.endedUnplanned() && it.number() >= today.getYear());
         if (again.isPresent()) {
-            begun(operatingYearRepository.change(again.get().id(), OperatingYear::reopened));
+            begun(operatingYearRepository.change(again.get().id(), it -> it.reopened(today)));
             return;
         }
         int next = before.map(last -> Math.max(last.number() + 1, today.getYear()))

@@ -16,9 +16,6 @@ class ClosureByRejectedReport implements PendingClosures {
 
     @Override
     public boolean closureInProgress(UUID initiative) {
-        return operatingYearRepository
-                .open(initiative)
-                .filter(OperatingYear::closing)
-                .isPresent();
+        return operatingYearRepository.open(initiative).stream().anyMatch(OperatingYear::closing);
     }
 }

@@ -5,6 +5,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -87,8 +88,9 @@ public class ImportedPlans {
      */
     @Transactional(propagation = Propagation.MANDATORY)
     public ImportItem add(UUID initiative, EarlierPlan plan) {
-        OperatingYear open = operatingYearRepository
-                .open(initiative)
+        OperatingYear open = operatingYearRepository.open(initiative).stream()
+                .min(Comparator.comparing((OperatingYear it) -> it.number() != plan.year())
+                        .thenComparingInt(OperatingYear::number))
                 .map(it -> operatingYearRepository.change(it.id(), same -> same))
                 .orElseThrow();
         boolean running = isBlank(open)

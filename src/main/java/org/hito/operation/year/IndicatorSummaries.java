@@ -43,6 +43,18 @@ public class IndicatorSummaries {
                 .toList();
     }
 
+    /** The indicators whose last target expires before the year begins. */
+    public List<IndicatorSummary> withoutTarget(OperatingYear year) {
+        return indicators.of(year.initiative()).stream()
+                .flatMap(it -> Stream.ofNullable(it.next(year.first()))
+                        .filter(target -> target.by().isBefore(year.first()))
+                        .map(target -> new IndicatorSummary(
+                                it.indicator().name(),
+                                text.say("operation.targets.last", day(target.by())),
+                                "/indicators/" + it.indicator().id())))
+                .toList();
+    }
+
     private IndicatorSummary summarise(RatedIndicator it, LocalDate since) {
         Measurement last = it.last();
         String why = text.say(

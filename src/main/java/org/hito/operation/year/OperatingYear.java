@@ -3,6 +3,9 @@ package org.hito.operation.year;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.Month;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.hito.council.rule.Outcome;
 import org.hito.platform.StateConflict;
@@ -101,9 +104,41 @@ public record OperatingYear(
         return with(YearStatus.CLOSED, reported, false, goal, outcome, remarks, approvedAt, at);
     }
 
-    /** Reopens a year that was closed without a plan because the initiative was not operating yet. */
-    OperatingYear reopened() {
-        return with(YearStatus.PLANNING, reported, false, goal, outcome, remarks, null, null);
+    /** Reopens a year that was closed without a plan: its planning was discarded, or the initiative was not operating yet. */
+    OperatingYear reopened(LocalDate today) {
+        int quarter = begun(initiative, number, today, begunAt).firstQuarter();
+        return new OperatingYear(
+                id,
+                initiative,
+                number,
+                YearStatus.PLANNING,
+                quarter,
+                periods,
+                reported,
+                false,
+                goal,
+                outcome,
+                remarks,
+                begunAt,
+                null,
+                null);
+    }
+
+    /** The year that runs among an initiative's open ones: the newest that has begun and has an approved plan, or else the oldest. */
+    static Optional<OperatingYear> running(List<OperatingYear> open, LocalDate today) {
+        Comparator<OperatingYear> byNumber = Comparator.comparingInt(OperatingYear::number);
+        return open.stream()
+                .filter(it -> it.approvedAt != null && it.hasBegun(today))
+                .max(byNumber)
+                .or(() -> open.stream().min(byNumber));
+    }
+
+    boolean hasBegun(LocalDate today) {
+        return number <= today.getYear();
+    }
+
+    OperatingYear amended(String newGoal) {
+        return with(status, reported, rests, newGoal, outcome, remarks, approvedAt, closedAt);
     }
 
     /** Whether it was closed without an approved plan. */
@@ -165,6 +200,10 @@ public record OperatingYear(
     /** The period to report on next, or the last one once all are reported. */
     public ReportingPeriod nextPeriod() {
         return period(reported);
+    }
+
+    public String path() {
+        return "/initiatives/" + initiative + "/years/" + number;
     }
 
     public LocalDate first() {

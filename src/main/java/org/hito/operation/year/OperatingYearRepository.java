@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
+import org.hito.platform.CommunityCalendar;
 import org.hito.platform.NotFound;
 import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
@@ -25,9 +26,11 @@ public class OperatingYearRepository {
     private static final String SELECT = "SELECT *, year AS number FROM operation_year ";
 
     private final JdbcClient jdbc;
+    private final CommunityCalendar calendar;
 
-    OperatingYearRepository(JdbcClient jdbc) {
+    OperatingYearRepository(JdbcClient jdbc, CommunityCalendar calendar) {
         this.jdbc = jdbc;
+        this.calendar = calendar;
     }
 
     public OperatingYear get(UUID id) {
@@ -68,20 +71,36 @@ public class OperatingYearRepository {
     public Optional<String> lastRemarks(OperatingYear operatingYear) {
         return Optional.ofNullable(
                 operatingYear.outcome() == null
-                        ? before(operatingYear).map(OperatingYear::remarks).orElse(null)
+                        ? before(operatingYear)
+                                .filter(OperatingYear::reportDecided)
+                                .map(OperatingYear::remarks)
+                                .orElse(null)
                         : operatingYear.remarks());
     }
 
-    /** The one that is not closed. */
-    Optional<OperatingYear> open(UUID initiative) {
-        return RequestCache.read(
-                new OpenOf(initiative), () -> jdbc.sql(SELECT + "WHERE initiative = ? AND status <> 'CLOSED'")
-                        .param(initiative)
-                        .query(ROW)
-                        .optional());
+    /** Those that are not closed, newest first. There are two while next year is planned ahead. */
+    List<OperatingYear> open(UUID initiative) {
+        return of(initiative).stream().filter(OperatingYear::open).toList();
     }
 
-    private record OpenOf(UUID initiative) {}
+    /** See {@link OperatingYear#running}. */
+    public Optional<OperatingYear> running(UUID initiative) {
+        return OperatingYear.running(open(initiative), calendar.today());
+    }
+
+    /** Whether the year has not begun, and an earlier one is still open. */
+    public boolean isAhead(OperatingYear year) {
+        return !year.hasBegun(calendar.today())
+                && open(year.initiative()).stream().anyMatch(it -> it.number() < year.number());
+    }
+
+    /** The open years with this number, of all initiatives. */
+    List<OperatingYear> openIn(int number) {
+        return jdbc.sql(SELECT + "WHERE year = ? AND status <> 'CLOSED' ORDER BY id")
+                .param(number)
+                .query(ROW)
+                .list();
+    }
 
     /** The initiatives that have any year, in any status. */
     Set<UUID> initiatives() {
@@ -90,7 +109,7 @@ public class OperatingYearRepository {
                 .set();
     }
 
-    /** Returns false if the initiative already has this year or another open one. Of two concurrent calls, only one succeeds. */
+    /** Returns false if the initiative already has this year. Of two concurrent calls, only one succeeds. */
     boolean add(OperatingYear operatingYear) {
         return jdbc.sql(
                                 """
@@ -107,20 +126,25 @@ public class OperatingYearRepository {
                 == 1;
     }
 
+    /** Keeps out other changes of the year and its plan until the transaction ends. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    OperatingYear lock(UUID id) {
+        return jdbc.sql(SELECT + "WHERE id = ? FOR UPDATE").param(id).query(ROW).single();
+    }
+
     /** Locks the year, changes it and stores it. */
     @Transactional(propagation = Propagation.MANDATORY)
     OperatingYear change(UUID id, UnaryOperator<OperatingYear> change) {
-        OperatingYear operatingYear = change.apply(jdbc.sql(SELECT + "WHERE id = ? FOR UPDATE")
-                .param(id)
-                .query(ROW)
-                .single());
+        OperatingYear operatingYear = change.apply(lock(id));
         jdbc.sql(
                         """
                         UPDATE operation_year SET status = :status, periods = :periods, reported = :reported, rests = :rests, goal = :goal,
+                            first_quarter = :quarter,
                           outcome = :outcome, remarks = :remarks, approved_at = :approved, closed_at = :closed WHERE id = :id
                         """)
                 .param("status", operatingYear.status().name())
                 .param("periods", operatingYear.periods())
+                .param("quarter", operatingYear.firstQuarter())
                 .param("reported", operatingYear.reported())
                 .param("rests", operatingYear.rests())
                 .param("goal", operatingYear.goal())

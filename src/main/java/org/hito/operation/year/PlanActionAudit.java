@@ -9,6 +9,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.audit.Amendable;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
@@ -33,12 +34,20 @@ class PlanActionAudit {
     static final String REPORTED = "operation.action-reported";
     static final String CARRIED_OVER = "operation.action-carried-over";
 
+    static final String DROPPED = "operation.action-dropped";
+    static final String RELEASED = "operation.action-released";
     static final String ID = "planAction";
+    static final String COST = "actionCost";
+    static final String DROPPED_ON = "actionDroppedOn";
+    static final Amendable AMENDABLE =
+            new Amendable("action", "operation_action", "operation.action-corrected", "operation.action-annulled");
     private static final Set<String> EVENTS = Set.of(
             PLANNED,
             REMOVED,
             REPORTED,
             CARRIED_OVER,
+            DROPPED,
+            RELEASED,
             "operation.action-added",
             "operation.action-moved",
             "operation.action-told",
@@ -58,7 +67,7 @@ class PlanActionAudit {
             new Field("actionWaitsFor", "array_to_string(waits_for, ', ')", it -> it.waitsFor().stream()
                     .map(UUID::toString)
                     .collect(Collectors.joining(", "))),
-            new Field("actionCost", "money", YearAction::money),
+            new Field(COST, "money", YearAction::money),
             new Field("actionIndicator", "indicator", YearAction::indicator),
             new Field("actionBaseline", "baseline", YearAction::baseline),
             new Field("actionProgress", "progress", YearAction::progress),
@@ -70,7 +79,7 @@ class PlanActionAudit {
             Stream.concat(Stream.of(YEAR), FIELDS.stream().map(Field::name)).toList();
     private static final String QUERY =
             """
-            SELECT y.initiative, a.id AS "planAction", y.number AS "actionYear", %s
+            SELECT y.initiative, a.id AS "planAction", y.number AS "actionYear", a.dropped_on AS "actionDroppedOn", %s
             FROM operation_action a JOIN (SELECT id, initiative, year AS number FROM operation_year) y ON y.id = a.year
             """
                     .formatted(FIELDS.stream()
@@ -128,7 +137,13 @@ class PlanActionAudit {
     /** Before the baseline, an action without an entry is no difference. */
     List<Comparison> comparisons() {
         Comparison actions = new Comparison(
-                        KIND, EVENTS, List.of(ID), COMPARED, Match.LAST, stored(), PlanActionAudit::read)
+                        KIND,
+                        EVENTS,
+                        List.of(ID),
+                        Stream.concat(COMPARED.stream(), Stream.of(DROPPED_ON)).toList(),
+                        Match.LAST,
+                        stored(),
+                        PlanActionAudit::read)
                 .since(COMPARED.toArray(String[]::new));
         return List.of(baselines.names().contains(KIND) ? actions.alwaysEntered() : actions);
     }

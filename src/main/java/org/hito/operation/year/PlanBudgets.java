@@ -25,7 +25,7 @@ class PlanBudgets implements ApprovedBudgets {
         jdbc.sql(
                         """
                         SELECT y.initiative, sum(a.money) FROM operation_year y JOIN operation_action a ON a.year = y.id
-                        WHERE y.initiative = ANY (?) AND y.year = ? AND y.approved_at IS NOT NULL
+                        WHERE y.initiative = ANY (?) AND y.year = ? AND y.approved_at IS NOT NULL AND a.dropped_on IS NULL
                         GROUP BY y.initiative HAVING sum(a.money) > 0
                         """)
                 .param(initiatives.toArray(UUID[]::new))

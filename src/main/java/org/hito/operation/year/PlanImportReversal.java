@@ -80,6 +80,7 @@ class PlanImportReversal implements ImportReversal {
             String replaced = item.replaced();
             if (operatingYear.reported() > 0
                     || (replaced != null && !operatingYear.open())
+                    || !actions.dropped(operatingYear.id()).isEmpty()
                     || isChanged(operatingYear, plan)) {
                 kept.put(operatingYear.id(), KeptReason.CHANGED);
             } else if (removal.isUsed("operation_year", PARTS, operatingYear.id())

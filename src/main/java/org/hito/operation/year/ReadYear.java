@@ -34,6 +34,7 @@ public class ReadYear {
     private final Clock clock;
     private final TeamAccess team;
     private final StepAnswers answers;
+    private final ApprovedPlans plans;
 
     ReadYear(
             YearActions actions,
@@ -44,7 +45,8 @@ public class ReadYear {
             CommunityCalendar calendar,
             Clock clock,
             TeamAccess team,
-            StepAnswers answers) {
+            StepAnswers answers,
+            ApprovedPlans plans) {
         this.actions = actions;
         this.entries = entries;
         this.designs = designs;
@@ -54,6 +56,7 @@ public class ReadYear {
         this.clock = clock;
         this.team = team;
         this.answers = answers;
+        this.plans = plans;
     }
 
     public YearView of(OperatingYear operatingYear) {
@@ -61,6 +64,7 @@ public class ReadYear {
         // A year that is still under way has a report only if it was recalled.
         JsonNode report = operatingYear.status() == YearStatus.APPROVED ? null : newest(formEntries, "report-year");
         YearView.Evaluation evaluation = evaluation(newest(formEntries, "evaluate-year"));
+        ApprovedPlans.PlanState plan = plans.of(operatingYear);
         return new YearView(
                 operatingYear.number(),
                 operatingYear.goal(),
@@ -72,6 +76,11 @@ public class ReadYear {
                 designed(operatingYear),
                 evaluation == null ? null : compared(operatingYear),
                 end(operatingYear, formEntries),
+                operatingYear.approvedAt() == null ? null : plan.comparison().approvedBudget(),
+                plan.comparison().currentBudget(),
+                plan.amendment(),
+                plans.explained(operatingYear, plan),
+                actions.dropped(operatingYear.id()),
                 ownSteps(operatingYear, formEntries));
     }
 

@@ -4,7 +4,7 @@ import java.time.LocalDate;
 import java.util.List;
 import org.hito.operation.plan.YearAction;
 
-/** An initiative's current operating year (the one not yet closed), with the actions of its annual plan. */
+/** An initiative's operating year, usually the running one, with the actions of its annual plan. */
 public record RunningYear(OperatingYear year, List<YearAction> actions) {
 
     public long done() {

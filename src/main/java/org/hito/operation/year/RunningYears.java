@@ -3,12 +3,15 @@ package org.hito.operation.year;
 import static java.util.stream.Collectors.toMap;
 
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.plan.YearActions;
+import org.hito.platform.CommunityCalendar;
 import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -18,12 +21,17 @@ import org.springframework.stereotype.Component;
 @Component
 public class RunningYears {
 
+    private static final Rows<OperatingYear> ROW = Rows.of(OperatingYear.class);
+    private static final String SELECT = "SELECT *, year AS number FROM operation_year WHERE initiative = ANY (?) AND ";
+
     private final JdbcClient jdbc;
     private final YearActions actions;
+    private final CommunityCalendar calendar;
 
-    RunningYears(JdbcClient jdbc, YearActions actions) {
+    RunningYears(JdbcClient jdbc, YearActions actions, CommunityCalendar calendar) {
         this.jdbc = jdbc;
         this.actions = actions;
+        this.calendar = calendar;
     }
 
     /** By initiative. An initiative without a running year is left out. */
@@ -33,12 +41,35 @@ public class RunningYears {
 
     private record Key(Set<UUID> initiatives) {}
 
-    private Map<UUID, RunningYear> load(Collection<UUID> initiatives) {
-        List<OperatingYear> years = jdbc.sql(
-                        "SELECT *, year AS number FROM operation_year WHERE initiative = ANY (?) AND status <> 'CLOSED'")
+    /** The year that a report about a calendar year shows: that one if its plan was approved, or else an earlier one that still runs. */
+    public Map<UUID, RunningYear> in(Collection<UUID> initiatives, int number) {
+        Map<UUID, RunningYear> years = new HashMap<>(of(initiatives));
+        years.values()
+                .removeIf(it ->
+                        it.year().number() > number && number < calendar.today().getYear());
+        years.putAll(withActions(jdbc.sql(SELECT + "year = ? AND approved_at IS NOT NULL")
                 .param(initiatives.toArray(UUID[]::new))
-                .query(Rows.of(OperatingYear.class))
-                .list();
+                .param(number)
+                .query(ROW)
+                .list()));
+        return years;
+    }
+
+    private Map<UUID, RunningYear> load(Collection<UUID> initiatives) {
+        return withActions(jdbc
+                .sql(SELECT + "status <> 'CLOSED'")
+                .param(initiatives.toArray(UUID[]::new))
+                .query(ROW)
+                .list()
+                .stream()
+                .collect(Collectors.groupingBy(OperatingYear::initiative))
+                .values()
+                .stream()
+                .flatMap(open -> OperatingYear.running(open, calendar.today()).stream())
+                .toList());
+    }
+
+    private Map<UUID, RunningYear> withActions(List<OperatingYear> years) {
         if (years.isEmpty()) {
             return Map.of();
         }

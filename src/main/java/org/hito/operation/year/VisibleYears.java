@@ -57,8 +57,16 @@ public class VisibleYears {
         this.asOfReader = asOfReader;
     }
 
-    /** Newest first. */
+    /** Newest first, without a year whose planning was discarded. */
     public List<OperatingYear> of(UUID id) {
+        List<OperatingYear> all = all(id);
+        return all.stream()
+                .filter(it -> !it.endedUnplanned()
+                        || all.stream().noneMatch(earlier -> earlier.open() && earlier.number() < it.number()))
+                .toList();
+    }
+
+    private List<OperatingYear> all(UUID id) {
         Initiative initiative = access.visible(id);
         if (access.sight(initiative) == Sight.BODY) {
             rounds.requireDossierAccess(id);
@@ -67,7 +75,7 @@ public class VisibleYears {
     }
 
     public OperatingYear of(UUID initiative, int number) {
-        return asOfReader.one(OperatingYear::begunAt, () -> of(initiative).stream()
+        return asOfReader.one(OperatingYear::begunAt, () -> all(initiative).stream()
                 .filter(it -> it.number() == number)
                 .findFirst()
                 .orElseThrow(() -> new NotFound("problem.year-not-found")));

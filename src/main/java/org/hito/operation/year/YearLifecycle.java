@@ -4,6 +4,7 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.audit.AuditLog;
@@ -36,6 +37,7 @@ public class YearLifecycle {
     private final AuditLog auditLog;
     private final Clock clock;
     private final ApplicationEventPublisher events;
+    private final YearEndReminders reminders;
 
     YearLifecycle(
             OperatingYearRepository operatingYearRepository,
@@ -46,7 +48,8 @@ public class YearLifecycle {
             CommunityCalendar calendar,
             AuditLog auditLog,
             Clock clock,
-            ApplicationEventPublisher events) {
+            ApplicationEventPublisher events,
+            YearEndReminders reminders) {
         this.operatingYearRepository = operatingYearRepository;
         this.actions = actions;
         this.start = start;
@@ -56,6 +59,7 @@ public class YearLifecycle {
         this.auditLog = auditLog;
         this.clock = clock;
         this.events = events;
+        this.reminders = reminders;
     }
 
     /** An action carried over from the previous year keeps its progress. Actions are matched by name. */
@@ -90,15 +94,18 @@ public class YearLifecycle {
         }
     }
 
-    /** Records the progress of each action, given in the order of the plan. Returns the {@link ReportingPeriod#countdown}. */
+    /** Records the progress of each action, given in the order of {@link YearActions#reportRows}. Returns the {@link ReportingPeriod#countdown}. */
     @Transactional(propagation = Propagation.MANDATORY)
     public int reportPeriod(UUID id, List<Progress> progressReports) {
         OperatingYear operatingYear = operatingYearRepository.change(id, OperatingYear::quarterReported);
-        List<YearAction> plan = new ArrayList<>(actions.of(id));
+        List<Optional<YearAction>> plan = actions.reportRows(id);
         List<UUID> begun = new ArrayList<>();
         // An action may have been added since the report was validated.
         for (int i = 0; i < Math.min(plan.size(), progressReports.size()); i++) {
-            YearAction action = plan.get(i);
+            YearAction action = plan.get(i).orElse(null);
+            if (action == null) {
+                continue;
+            }
             Progress now = progressReports.get(i);
             if (now.percent() != action.progress() || now.note() != null) {
                 start.freezeIfStarting(operatingYear, action, now.percent());
@@ -112,15 +119,17 @@ public class YearLifecycle {
                 begun.add(action.id());
             }
         }
+        actions.renumber(id);
         waiting.logEarlyStarts(operatingYear, begun);
         return operatingYear.period(operatingYear.reported() - 1).countdown();
     }
 
-    /** Closes the year and begins the next, after the council lets the initiative continue. */
+    /** Closes the year and begins the next unless it was planned ahead, after the council lets the initiative continue. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void close(UUID id) {
         OperatingYear operatingYear = operatingYearRepository.change(id, it -> it.closed(clock.instant()));
         auditLog.record(YearAuditWriter.withState(operatingYear, "operation.year-closed"));
+        reminders.closed(operatingYear);
         beginYear.execute(operatingYear.initiative());
     }
 

@@ -2,7 +2,6 @@ package org.hito.operation.year;
 
 import java.time.Clock;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
 import org.hito.audit.AuditLog;
 import org.hito.initiative.InitiativeHeld;
@@ -16,7 +15,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Begins, pauses, resumes and ends an initiative's year when the initiative's status changes. */
+/** Begins, pauses, resumes and ends an initiative's open years when the initiative's status changes. */
 @Component
 class YearLifecycleListener {
 
@@ -54,7 +53,7 @@ class YearLifecycleListener {
     /** Suspends the year's votes and consultations. Its own tasks pause in the task list with the initiative's other tasks. */
     @Transactional(propagation = Propagation.MANDATORY)
     void pause(UUID initiative) {
-        operatingYearRepository.open(initiative).ifPresent(open -> {
+        operatingYearRepository.open(initiative).forEach(open -> {
             String key = open.id().toString();
             operatingYearRepository.change(open.id(), it -> it.withPaused(true));
             processes.suspendBelow(YearModel.ID, key);
@@ -65,10 +64,9 @@ class YearLifecycleListener {
     @EventListener
     @Transactional(propagation = Propagation.MANDATORY)
     public void on(InitiativeResumed event) {
-        operatingYearRepository
-                .open(event.initiative())
+        operatingYearRepository.open(event.initiative()).stream()
                 .filter(OperatingYear::rests)
-                .ifPresent(open -> {
+                .forEach(open -> {
                     String key = open.id().toString();
                     operatingYearRepository.change(open.id(), it -> it.withPaused(false));
                     processes.activateBelow(YearModel.ID, key);
@@ -90,8 +88,7 @@ class YearLifecycleListener {
     }
 
     private void end(UUID initiative) {
-        Optional<OperatingYear> open = operatingYearRepository.open(initiative);
-        open.ifPresent(it -> {
+        operatingYearRepository.open(initiative).forEach(it -> {
             auditLog.record(YearAuditWriter.withState(
                     operatingYearRepository.change(it.id(), operatingYear -> operatingYear.closed(clock.instant())),
                     "operation.year-ended"));

@@ -41,6 +41,9 @@ public class YearRecords implements RecordDeclaration {
     static final String REPORT_RECALLED = "operation.year-report-recalled";
     static final String IMPORTED = "operation.year-imported";
     static final String REMOVED = "operation.year-removed";
+    static final String DISCARDED = "operation.year-discarded";
+    static final String AMENDED = "operation.year-amended";
+    static final String PLANNING_REMINDED = "operation.planning-reminded";
     static final String PERIODS = "reportingPeriods";
 
     private static final Pattern YEAR_PAGE = Pattern.compile("/initiatives/([^/]+)/years/\\d+(/actions/[^/]+)?");
@@ -90,6 +93,7 @@ public class YearRecords implements RecordDeclaration {
                         .dated("it.ends_on")
                         .visibleIf(YearRecords::seesYear))
                 .parts("operation_action")
+                .amendable(PlanActionAudit.AMENDABLE)
                 .readableBy(READERS)
                 .events(
                         PlanActionAudit.CARRIED_OVER,
@@ -107,6 +111,11 @@ public class YearRecords implements RecordDeclaration {
                         "operation.year-closed",
                         "operation.year-decided",
                         "operation.year-ended",
+                        PlanActionAudit.DROPPED,
+                        PlanActionAudit.RELEASED,
+                        DISCARDED,
+                        AMENDED,
+                        PLANNING_REMINDED,
                         IMPORTED,
                         REMOVED,
                         PLAN_RECALLED,
@@ -198,6 +207,8 @@ public class YearRecords implements RecordDeclaration {
                                 Set.of(
                                         BEGUN,
                                         IMPORTED,
+                                        DISCARDED,
+                                        AMENDED,
                                         "operation.year-decided",
                                         "operation.year-closed",
                                         "operation.year-ended"),
@@ -229,7 +240,7 @@ public class YearRecords implements RecordDeclaration {
                 // While the year is open, each report has its own entry.
                 new Comparison(
                                 "operation-year",
-                                Set.of("operation.year-closed", "operation.year-ended", IMPORTED),
+                                Set.of("operation.year-closed", "operation.year-ended", IMPORTED, DISCARDED),
                                 List.of(YEAR),
                                 List.of(REPORTED),
                                 Match.COPY,
@@ -238,7 +249,7 @@ public class YearRecords implements RecordDeclaration {
                                         SELECT initiative, year, reported AS "quartersReported" FROM operation_year WHERE status = 'CLOSED'
                                         """))
                         .since(REPORTED),
-                // The open year is paused while its initiative is on hold.
+                // The open years are paused while their initiative is on hold.
                 new Comparison(
                         "operation-year",
                         Set.of(HELD, "initiative.resumed"),
@@ -247,7 +258,7 @@ public class YearRecords implements RecordDeclaration {
                         Match.COPY,
                         years(
                                 """
-                                SELECT initiative, CASE WHEN rests THEN 'ON_HOLD' END AS status FROM operation_year WHERE status <> 'CLOSED' OR rests
+                                SELECT DISTINCT initiative, CASE WHEN rests THEN 'ON_HOLD' END AS status FROM operation_year WHERE status <> 'CLOSED' OR rests
                                 """),
                         (event, value) -> event.equals(HELD) ? "ON_HOLD" : null));
     }

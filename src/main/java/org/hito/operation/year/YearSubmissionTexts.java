@@ -1,11 +1,17 @@
 package org.hito.operation.year;
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.council.item.MessageLineTemplates;
 import org.hito.council.item.TitleTemplates;
+import org.hito.platform.web.Amounts;
+import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
@@ -18,11 +24,14 @@ import org.springframework.stereotype.Component;
 class YearSubmissionTexts implements TitleTemplates {
 
     private static final int ACTIONS = 8;
+    private static final String AMENDMENT = "operation.item.title.amendment";
 
     private final MessageSource messages;
+    private final Amounts amounts;
 
-    YearSubmissionTexts(MessageSource messages) {
+    YearSubmissionTexts(MessageSource messages, Amounts amounts) {
         this.messages = messages;
+        this.amounts = amounts;
     }
 
     String title(YearDocument.Kind kind, String initiative, int year) {
@@ -38,13 +47,20 @@ class YearSubmissionTexts implements TitleTemplates {
                 "operation.item.more",
                 "operation.item.done",
                 "operation.item.outcomes",
+                "operation.item.budget",
+                "operation.item.grounds",
+                "operation.item.new-goal",
+                "operation.item.change.ADDED",
+                "operation.item.change.COST",
+                "operation.item.change.DROPPED",
                 WaivedStepsNote.LINE);
     }
 
     @Override
     public List<String> prefixes(Locale language) {
-        return Stream.of(YearDocument.Kind.values())
-                .map(kind -> beginning(kind, language))
+        return Stream.concat(
+                        Stream.of(YearDocument.Kind.values()).map(kind -> beginning(kind, language)),
+                        Stream.of(messages.getMessage(AMENDMENT, null, language) + " "))
                 .toList();
     }
 
@@ -78,6 +94,39 @@ class YearSubmissionTexts implements TitleTemplates {
             lines.add(say("operation.item.more", year.actions().size() - ACTIONS));
         }
         return String.join("\n", lines);
+    }
+
+    String amendmentTitle(String initiative, int year) {
+        return say(AMENDMENT) + " " + initiative + ", " + year;
+    }
+
+    /** The largest changes come first. The document has all of them. */
+    String amendment(YearView plan, @Nullable String oldGoal, String grounds) {
+        List<String> lines = new ArrayList<>();
+        lines.add(say("operation.item.budget", pesos(plan.approvedBudget()), pesos(plan.currentBudget())));
+        if (!Objects.equals(plan.goal(), oldGoal)) {
+            lines.add(say("operation.item.new-goal", String.valueOf(plan.goal())));
+        }
+        plan.changes().stream()
+                .sorted(Comparator.comparing(
+                        it -> it.current().subtract(it.approved()).abs().negate()))
+                .limit(ACTIONS)
+                .map(it -> "• "
+                        + say(
+                                "operation.item.change." + it.kind(),
+                                it.name(),
+                                pesos(it.kind() == PlanChange.Kind.ADDED ? it.current() : it.approved()),
+                                pesos(it.current())))
+                .forEach(lines::add);
+        if (plan.changes().size() > ACTIONS) {
+            lines.add(say("operation.item.more", plan.changes().size() - ACTIONS));
+        }
+        lines.add(say("operation.item.grounds", grounds));
+        return lines.stream().map(it -> it.replaceAll("\\s+", " ")).collect(Collectors.joining("\n"));
+    }
+
+    private String pesos(@Nullable BigDecimal amount) {
+        return amounts.of(Objects.requireNonNullElse(amount, BigDecimal.ZERO), "COP");
     }
 
     /** Ends with the consequence of each of the council's four outcomes, because they have special meanings for a report. */

@@ -11,6 +11,8 @@ import org.hito.council.item.ItemDocument;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.Question;
 import org.hito.council.round.OpenItem;
+import org.hito.council.round.PutToVote;
+import org.hito.council.session.WithdrawUndecidedMatters;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
 import org.hito.operation.year.YearDocument.Kind;
@@ -44,6 +46,10 @@ public class YearSubmissions {
     private final JsonMapper json;
     private final Clock clock;
     private final WaivedStepsNote waivers;
+    private final WithdrawUndecidedMatters withdrawal;
+    private final PlanEdits edits;
+    private final ApprovedPlans plans;
+    private final PutToVote putToVote;
 
     YearSubmissions(
             OperatingYearRepository operatingYearRepository,
@@ -58,7 +64,11 @@ public class YearSubmissions {
             WorkingDays days,
             JsonMapper json,
             Clock clock,
-            WaivedStepsNote waivers) {
+            WaivedStepsNote waivers,
+            PutToVote putToVote,
+            ApprovedPlans plans,
+            PlanEdits edits,
+            WithdrawUndecidedMatters withdrawal) {
         this.operatingYearRepository = operatingYearRepository;
         this.documents = documents;
         this.read = read;
@@ -72,6 +82,10 @@ public class YearSubmissions {
         this.json = json;
         this.clock = clock;
         this.waivers = waivers;
+        this.putToVote = putToVote;
+        this.plans = plans;
+        this.edits = edits;
+        this.withdrawal = withdrawal;
     }
 
     /** Consults the advisers on the plan. Returns the consultation's id, or empty if there is nobody to consult. */
@@ -110,16 +124,45 @@ public class YearSubmissions {
     @Transactional(propagation = Propagation.MANDATORY)
     public UUID submitReport(UUID id, String summary) {
         OperatingYear year = operatingYearRepository.change(id, OperatingYear::reportSubmitted);
+        Optional.ofNullable(plans.of(year).pending())
+                .map(YearDocument::item)
+                .ifPresent(it -> withdrawal.withdraw(it, text.say("operation.amendment.withdrawn")));
+        edits.changed(year);
         YearView report = read.toSubmit(year).reported(summary);
         return item(year, draft(year, Kind.REPORT, report), text.report(report));
     }
 
-    private UUID item(OperatingYear year, Draft draft, String description) {
+    /** Opens a strategic matter on the plan as it is now, for which the year's process does not wait. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    void submitAmendment(OperatingYear year, @Nullable String goal, String grounds) {
         Initiative initiative = initiatives.get(year.initiative());
+        YearView plan = read.of(year).asAmendment(goal);
+        Draft draft = draft(year, Kind.PLAN, plan);
+        UUID item = putToVote.execute(new Question(
+                body(initiative),
+                ItemKind.STRATEGIC,
+                initiative.id(),
+                null,
+                1,
+                text.amendmentTitle(initiative.name(), year.number()),
+                text.amendment(plan, year.goal(), grounds),
+                List.of(draft.paper),
+                firms(initiative.id()),
+                initiative.directing()));
+        freeze(draft, item, null);
+    }
+
+    private static UUID body(Initiative initiative) {
         UUID body = initiative.body();
         if (body == null) {
             throw new StateConflict("problem.no-deciding-body");
         }
+        return body;
+    }
+
+    private UUID item(OperatingYear year, Draft draft, String description) {
+        Initiative initiative = initiatives.get(year.initiative());
+        UUID body = body(initiative);
         int submission = 1
                 + (int) documents.of(year.id()).stream()
                         .filter(it -> it.kind() == draft.kind && it.item() != null)

@@ -2,8 +2,10 @@ package org.hito.operation.year;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.swagger.v3.oas.annotations.media.Schema;
+import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Objects;
 import org.hito.operation.plan.ActionDependencies;
 import org.hito.operation.plan.YearAction;
 import org.hito.results.design.EvaluationDesignPart;
@@ -18,6 +20,10 @@ import org.jspecify.annotations.Nullable;
  * @param design the evaluation design for the initiative and its cluster, or null if there is none
  * @param compared participating firms compared with others, by indicator; null before the evaluation
  * @param end how the initiative ended with this year, or null
+ * @param approvedBudget that of the last approved plan or amendment; null until the plan is approved
+ * @param currentBudget the cost of {@code actions}. Like {@code amendment}, it is null in documents of earlier releases
+ * @param changes the actions that were added, dropped or given another cost since the last approval
+ * @param dropped the actions that were dropped from the plan
  * @param steps present only if the chamber has added steps to the year
  */
 public record YearView(
@@ -31,7 +37,18 @@ public record YearView(
         @Nullable EvaluationDesignSummary design,
         @Nullable List<IndicatorComparison> compared,
         @Nullable Closure end,
+        @Nullable BigDecimal approvedBudget,
+        @Nullable BigDecimal currentBudget,
+        @Nullable AmendmentStatus amendment,
+        List<PlanChange> changes,
+        List<YearAction> dropped,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<DoneStep> steps) {
+
+    /** Documents of earlier releases have neither changes nor dropped actions. */
+    public YearView {
+        changes = Objects.requireNonNullElse(changes, List.of());
+        dropped = Objects.requireNonNullElse(dropped, List.of());
+    }
 
     /**
      * A progress report.
@@ -105,10 +122,62 @@ public record YearView(
 
     YearView reported(String newReport) {
         return new YearView(
-                year, goal, actions, quarters, factors, evaluation, newReport, design, compared, end, steps);
+                year,
+                goal,
+                actions,
+                quarters,
+                factors,
+                evaluation,
+                newReport,
+                design,
+                compared,
+                end,
+                approvedBudget,
+                currentBudget,
+                amendment,
+                changes,
+                dropped,
+                steps);
     }
 
     YearView withSteps(List<DoneStep> done) {
-        return new YearView(year, goal, actions, quarters, factors, evaluation, summary, design, compared, end, done);
+        return new YearView(
+                year,
+                goal,
+                actions,
+                quarters,
+                factors,
+                evaluation,
+                summary,
+                design,
+                compared,
+                end,
+                approvedBudget,
+                currentBudget,
+                amendment,
+                changes,
+                dropped,
+                done);
+    }
+
+    /** Only the plan and its changes, with the goal that is proposed. */
+    YearView asAmendment(@Nullable String newGoal) {
+        return new YearView(
+                year,
+                newGoal,
+                actions,
+                List.of(),
+                List.of(),
+                null,
+                null,
+                null,
+                null,
+                null,
+                approvedBudget,
+                currentBudget,
+                AmendmentStatus.SUBMITTED,
+                changes,
+                dropped,
+                null);
     }
 }

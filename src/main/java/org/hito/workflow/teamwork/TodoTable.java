@@ -73,13 +73,13 @@ class TodoTable {
                 .list();
     }
 
-    Todo add(NewTodo todo) {
+    Todo add(UUID id, NewTodo todo) {
         return change(
                 """
                 INSERT INTO inbox_todo (id, initiative, title, details, assignee, due, repeat_day, repeats, organisation, created_by, done)
                 VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, false)
                 """,
-                UUID.randomUUID(),
+                id,
                 todo.initiative(),
                 todo.title(),
                 todo.details(),

@@ -57,7 +57,11 @@ public class TodoWriter {
     }
 
     Todo add(NewTodo values) {
-        Todo todo = table.add(values);
+        return add(UUID.randomUUID(), values);
+    }
+
+    Todo add(UUID id, NewTodo values) {
+        Todo todo = table.add(id, values);
         auditLog.record(TeamworkRecords.TODOS.entry(TeamworkRecords.ADDED, todo));
         return todo;
     }

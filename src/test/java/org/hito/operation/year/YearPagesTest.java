@@ -158,7 +158,7 @@ class YearPagesTest {
                 stage.director(),
                 () -> scene.inTransaction(() -> {
                     begin.execute(stage.initiative());
-                    return operatingYearRepository.open(stage.initiative()).orElseThrow();
+                    return operatingYearRepository.running(stage.initiative()).orElseThrow();
                 }));
     }
 

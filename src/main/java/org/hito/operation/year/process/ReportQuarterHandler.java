@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import org.hito.form.FieldError;
 import org.hito.operation.plan.YearAction;
@@ -16,6 +17,8 @@ import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.TaskFacts;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -34,18 +37,21 @@ class ReportQuarterHandler implements FormHandler<ReportQuarterForm> {
     private final ActionBaselines start;
     private final YearLifecycle work;
     private final JsonMapper json;
+    private final MessageSource messages;
 
     ReportQuarterHandler(
             OperatingYearRepository operatingYearRepository,
             YearActions actions,
             ActionBaselines start,
             YearLifecycle work,
-            JsonMapper json) {
+            JsonMapper json,
+            MessageSource messages) {
         this.operatingYearRepository = operatingYearRepository;
         this.actions = actions;
         this.start = start;
         this.work = work;
         this.json = json;
+        this.messages = messages;
     }
 
     @Override
@@ -57,8 +63,10 @@ class ReportQuarterHandler implements FormHandler<ReportQuarterForm> {
     public FormPrefill prefill(TaskFacts task) {
         ObjectNode data = json.createObjectNode();
         ArrayNode rows = data.putArray("actions");
-        actions.of(UUID.fromString(task.businessKey()))
-                .forEach(it -> rows.addObject().put("name", it.name()).put("progress", it.progress()));
+        String removed = messages.getMessage("operation.action.removed", null, LocaleContextHolder.getLocale());
+        actions.reportRows(UUID.fromString(task.businessKey())).forEach(it -> rows.addObject()
+                .put("name", it.map(YearAction::name).orElse(removed))
+                .put("progress", it.map(YearAction::progress).orElse(0)));
         return FormPrefill.of(data);
     }
 
@@ -66,13 +74,14 @@ class ReportQuarterHandler implements FormHandler<ReportQuarterForm> {
     @Override
     public List<FieldError> between(TaskFacts task, Answers answers) {
         OperatingYear operatingYear = operatingYearRepository.get(UUID.fromString(task.businessKey()));
-        List<YearAction> plan = actions.of(operatingYear.id());
+        List<Optional<YearAction>> plan = actions.reportRows(operatingYear.id());
         JsonNode rows = answers.data().path("actions");
         List<FieldError> errors = new ArrayList<>();
         for (int i = 0; i < Math.min(plan.size(), rows.size()); i++) {
             String field = "actions[%d].progress".formatted(i);
             if (rows.get(i).path("progress").asInt(0) > 0) {
-                start.missing(operatingYear, plan.get(i))
+                plan.get(i)
+                        .flatMap(it -> start.missing(operatingYear, it))
                         .ifPresent(it -> errors.add(new FieldError(
                                         field, "max", Map.of("kind", "baseline", "limit", 0, "actual", it.indicator()))
                                 .byRule()));

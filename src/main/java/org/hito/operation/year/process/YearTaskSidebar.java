@@ -76,6 +76,14 @@ class YearTaskSidebar implements TaskAside {
                             .toList()));
             sections.add(compared(operatingYear));
         }
+        if (task.form().equals("plan-year")) {
+            sections.add(new Section(
+                    text("operation.targets.expiring"),
+                    true,
+                    indicators.withoutTarget(operatingYear).stream()
+                            .map(it -> new Line(it.name(), it.said(), it.path()))
+                            .toList()));
+        }
         if (QUARTER.equals(task.form())) {
             List<Line> missing = actions.of(operatingYear.id()).stream()
                     .flatMap(it -> start.missing(operatingYear, it).stream())

@@ -15,6 +15,7 @@ import org.hito.initiative.PostponementBreakdown;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.year.ActionAccess;
 import org.hito.operation.year.ActionProgressRequest;
+import org.hito.operation.year.DropAction;
 import org.hito.operation.year.OperatingYear;
 import org.hito.operation.year.PlannedAction;
 import org.hito.operation.year.ReportActionProgress;
@@ -53,6 +54,7 @@ class ActionPages {
     private final WorkingDays days;
     private final DateMoves dateMoves;
     private final ActionPrerequisitesSection prerequisites;
+    private final DropAction dropAction;
 
     ActionPages(
             ReportActionProgress tell,
@@ -62,7 +64,8 @@ class ActionPages {
             CommunityCalendar calendar,
             WorkingDays days,
             DateMoves dateMoves,
-            ActionPrerequisitesSection prerequisites) {
+            ActionPrerequisitesSection prerequisites,
+            DropAction dropAction) {
         this.tell = tell;
         this.frames = frames;
         this.access = access;
@@ -71,6 +74,7 @@ class ActionPages {
         this.days = days;
         this.dateMoves = dateMoves;
         this.prerequisites = prerequisites;
+        this.dropAction = dropAction;
     }
 
     /** The action that the path names. */
@@ -93,6 +97,7 @@ class ActionPages {
     String form(@PathVariable String id, @PathVariable int year, @PathVariable String action, Model model) {
         ActionPath actionPath = ActionPath.of(id, year, action);
         PlannedAction subject = find(actionPath);
+        addChanges(subject, model);
         Optional<ProblemException> rests = tell.permission(subject).denial().filter(StateConflict.class::isInstance);
         if (rests.isPresent()) {
             model.addAttribute("rests", rests.get());
@@ -178,11 +183,17 @@ class ActionPages {
         model.addAttribute("action", action);
         model.addAttribute("earlierMoves", moves(subject));
         prerequisites.addTo(model, operatingYear, action);
+        addChanges(subject, model);
         model.addAttribute("sent", sent);
         if (!model.containsAttribute("errors")) {
             model.addAttribute("errors", List.<InvalidData.Error>of());
         }
         return PAGE;
+    }
+
+    private void addChanges(PlannedAction subject, Model model) {
+        model.addAttribute("mayChange", commands.permits(DropAction.class, subject));
+        model.addAttribute("mayAnnul", dropAction.canBeAnnulled(subject));
     }
 
     private List<DateMove> moves(PlannedAction subject) {

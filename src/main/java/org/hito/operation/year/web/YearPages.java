@@ -5,19 +5,14 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.hito.command.Commands;
 import org.hito.council.condition.ConditionList;
 import org.hito.council.condition.TrackedCondition;
 import org.hito.initiative.DateMoves;
 import org.hito.initiative.InitiativeFrames;
-import org.hito.initiative.Initiatives;
-import org.hito.operation.plan.YearActions;
-import org.hito.operation.year.AddAction;
 import org.hito.operation.year.ImportedPlans;
 import org.hito.operation.year.OperatingYear;
-import org.hito.operation.year.PlannedAction;
+import org.hito.operation.year.OperatingYearRepository;
 import org.hito.operation.year.ReadYear;
-import org.hito.operation.year.ReportActionProgress;
 import org.hito.operation.year.VisibleYears;
 import org.hito.operation.year.YearDocument;
 import org.hito.operation.year.YearStatus;
@@ -26,7 +21,6 @@ import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.platform.web.ListExport;
-import org.hito.results.design.DesignEvaluation;
 import org.hito.results.reading.RateIndicators;
 import org.hito.results.reading.RatedIndicator;
 import org.hito.results.reading.Reading;
@@ -35,7 +29,7 @@ import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 
-/** The read-only pages of an initiative's operating years: the newest in full, with links to the others. */
+/** The read-only pages of an initiative's operating years: the running one in full, with links to the others. */
 @Controller
 class YearPages {
 
@@ -44,11 +38,11 @@ class YearPages {
     private final RateIndicators indicators;
     private final ConditionList conditions;
     private final InitiativeFrames frames;
-    private final YearActions actions;
-    private final Initiatives initiatives;
-    private final Commands commands;
+
     private final ImportedPlans importedPlans;
     private final DateMoves dateMoves;
+    private final YearControls controls;
+    private final OperatingYearRepository repository;
 
     YearPages(
             VisibleYears years,
@@ -56,21 +50,20 @@ class YearPages {
             RateIndicators indicators,
             ConditionList conditions,
             InitiativeFrames frames,
-            YearActions actions,
-            Initiatives initiatives,
-            Commands commands,
             ImportedPlans importedPlans,
-            DateMoves dateMoves) {
+            DateMoves dateMoves,
+            OperatingYearRepository repository,
+            YearControls controls) {
         this.years = years;
         this.read = read;
         this.indicators = indicators;
         this.conditions = conditions;
         this.frames = frames;
-        this.actions = actions;
-        this.initiatives = initiatives;
-        this.commands = commands;
+
         this.importedPlans = importedPlans;
         this.dateMoves = dateMoves;
+        this.repository = repository;
+        this.controls = controls;
     }
 
     @GetMapping("/initiatives/{id}/years")
@@ -81,7 +74,7 @@ class YearPages {
             model.addAttribute("initiative", frames.of(initiative));
             return "operation/no-year";
         }
-        return show(initiative, all, all.get(0), model);
+        return show(initiative, all, repository.running(initiative).orElse(all.get(0)), model);
     }
 
     @GetMapping("/initiatives/{id}/years/{year}")
@@ -105,28 +98,12 @@ class YearPages {
                 measured.stream()
                         .filter(it -> it.reading() == Reading.ON_COURSE)
                         .count());
-        model.addAttribute(
-                "rated",
-                operatingYear.status() == YearStatus.APPROVED || operatingYear.status() == YearStatus.REPORTED);
+        controls.addTo(model, operatingYear);
         model.addAttribute("dateMoves", dateMoves.in(initiative));
-        model.addAttribute("working", operatingYear.status() == YearStatus.APPROVED);
-        model.addAttribute(
-                "tells",
-                actions.of(operatingYear.id()).stream()
-                        .limit(1)
-                        .anyMatch(it ->
-                                commands.permits(ReportActionProgress.class, new PlannedAction(operatingYear, it))));
-        model.addAttribute(
-                "mayAddAction",
-                operatingYear.status() == YearStatus.APPROVED
-                        && commands.permits(AddAction.class, initiatives.get(initiative)));
         List<YearDocument> documents = years.papers(operatingYear);
         model.addAttribute("papers", documents);
         model.addAttribute("conditions", conditions(initiative, documents));
-        model.addAttribute(
-                "designs",
-                operatingYear.status() != YearStatus.CLOSED
-                        && commands.permits(DesignEvaluation.class, initiatives.get(initiative)));
+
         ListExport.offer(model, "actions", view.actions())
                 .column("name", it -> it.name())
                 .column("axis", it -> it.axis())

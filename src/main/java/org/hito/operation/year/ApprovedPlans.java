@@ -1,0 +1,159 @@
+package org.hito.operation.year;
+
+import java.math.BigDecimal;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.audit.ChangeLog;
+import org.hito.audit.History;
+import org.hito.council.round.Round;
+import org.hito.council.round.RoundList;
+import org.hito.council.round.RoundStatus;
+import org.hito.council.rule.Outcome;
+import org.hito.operation.plan.YearAction;
+import org.hito.operation.plan.YearActions;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Finds what the council last approved of a year's plan, and how the running plan differs from it. */
+@Component
+class ApprovedPlans {
+
+    /** @param number of the document that was last approved; 0 for an imported plan */
+    record Basis(int number, Map<UUID, BigDecimal> costs) {}
+
+    /** @param pending the amendment that the council has yet to decide, or null */
+    record PlanState(
+            Basis basis, PlanComparison comparison, AmendmentStatus amendment, @Nullable YearDocument pending) {
+
+        /** Whether the council has approved the action, or has it before it. */
+        boolean covers(UUID action) {
+            return basis.costs().containsKey(action)
+                    || (pending != null && pending.content().contains(action.toString()));
+        }
+    }
+
+    private static final int MAX_ENTRIES = 2_000;
+
+    private final YearDocuments documents;
+    private final YearActions actions;
+    private final RoundList rounds;
+    private final History history;
+    private final PlanToleranceSetting tolerance;
+    private final JsonMapper json;
+
+    ApprovedPlans(
+            YearDocuments documents,
+            YearActions actions,
+            RoundList rounds,
+            History history,
+            PlanToleranceSetting tolerance,
+            JsonMapper json) {
+        this.documents = documents;
+        this.actions = actions;
+        this.rounds = rounds;
+        this.history = history;
+        this.tolerance = tolerance;
+        this.json = json;
+    }
+
+    PlanState of(OperatingYear year) {
+        List<YearAction> plan = actions.of(year.id());
+        if (year.approvedAt() == null) {
+            Basis none = new Basis(0, Map.of());
+            return new PlanState(
+                    none,
+                    new PlanComparison(
+                            BigDecimal.ZERO,
+                            PlanComparison.of(Map.of(), plan, List.of()).currentBudget(),
+                            List.of()),
+                    AmendmentStatus.NONE,
+                    null);
+        }
+        YearDocument approved = null;
+        YearDocument pending = null;
+        for (YearDocument document : documents.of(year.id())) {
+            Round.End end = Optional.ofNullable(document.item())
+                    .filter(it -> document.kind() == YearDocument.Kind.PLAN)
+                    .flatMap(rounds::last)
+                    .map(Round::end)
+                    .orElse(null);
+            if (end != null && isApproval(end.outcome())) {
+                approved = document;
+            } else if (end != null && end.status() != RoundStatus.CLOSED && end.status() != RoundStatus.WITHDRAWN) {
+                pending = document;
+            }
+        }
+        Basis basis = approved == null
+                ? imported(year)
+                : new Basis(
+                        approved.number(),
+                        costs(content(approved).map(YearView::actions).orElse(plan)));
+        PlanComparison comparison = PlanComparison.of(basis.costs(), plan, actions.dropped(year.id()));
+        return new PlanState(
+                basis,
+                comparison,
+                pending == null ? comparison.status(tolerance.number()) : AmendmentStatus.SUBMITTED,
+                pending);
+    }
+
+    /** The changes, each with the last reason that the audit log has for its cost or for dropping it. */
+    List<PlanChange> explained(OperatingYear year, PlanState state) {
+        if (state.comparison().changes().isEmpty()) {
+            return List.of();
+        }
+        Map<String, String> reasons = new HashMap<>();
+        logged(year, PlanActionAudit.DROPPED, PlanActionAudit.AMENDABLE.corrected())
+                .filter(it -> it.containsKey("grounds")
+                        && (it.get(PlanActionAudit.COST) instanceof Map || it.get(PlanActionAudit.DROPPED_ON) != null))
+                .forEach(it -> reasons.putIfAbsent(
+                        String.valueOf(it.get(PlanActionAudit.ID)), String.valueOf(it.get("grounds"))));
+        return state.comparison().changes().stream()
+                .map(it -> it.because(reasons.get(it.action().toString())))
+                .toList();
+    }
+
+    /** Empty if it was damaged outside Hito, which the tamper check reports. */
+    Optional<YearView> content(YearDocument document) {
+        try {
+            return Optional.of(json.readValue(document.content(), YearView.class));
+        } catch (JacksonException damaged) {
+            return Optional.empty();
+        }
+    }
+
+    static boolean isApproval(@Nullable Outcome outcome) {
+        return outcome == Outcome.APPROVED || outcome == Outcome.APPROVED_WITH_CONDITIONS;
+    }
+
+    /** An imported plan has no document. Its import logged each action. */
+    private Basis imported(OperatingYear year) {
+        Set<String> known = Stream.concat(actions.of(year.id()).stream(), actions.dropped(year.id()).stream())
+                .map(it -> it.id().toString())
+                .collect(Collectors.toSet());
+        Map<UUID, BigDecimal> costs = new HashMap<>();
+        logged(year, PlanActionAudit.PLANNED)
+                .filter(it -> known.contains(String.valueOf(it.get(PlanActionAudit.ID))))
+                .forEach(it -> costs.put(
+                        UUID.fromString(String.valueOf(it.get(PlanActionAudit.ID))),
+                        json.valueToTree(it.get(PlanActionAudit.COST)).asDecimal(BigDecimal.ZERO)));
+        return new Basis(0, costs);
+    }
+
+    /** Newest first. */
+    private Stream<Map<String, @Nullable Object>> logged(OperatingYear year, String... events) {
+        return history.of(ChangeLog.ofInitiative(year.initiative(), events).about(year.number()), MAX_ENTRIES).stream()
+                .flatMap(it -> Stream.ofNullable(it.data()));
+    }
+
+    private static Map<UUID, BigDecimal> costs(List<YearAction> plan) {
+        return plan.stream().collect(Collectors.toMap(YearAction::id, PlanComparison::cost));
+    }
+}

@@ -1,0 +1,77 @@
+package org.hito.operation.year;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.UUID;
+import org.hito.audit.AuditLog;
+import org.hito.operation.plan.ActionDependencies;
+import org.hito.operation.plan.YearAction;
+import org.hito.operation.plan.YearActions;
+import org.hito.platform.PlausibilityWarnings;
+import org.hito.platform.web.Amounts;
+import org.hito.workflow.teamwork.DirectorTodos;
+import org.springframework.stereotype.Component;
+
+/** What follows from a change to an approved plan: a question about an implausible cost, and the director's to-do to amend the plan. */
+@Component
+class PlanEdits {
+
+    private final ApprovedPlans plans;
+    private final YearActions actions;
+    private final DirectorTodos todos;
+    private final YearSubmissionTexts text;
+    private final PlausibilityWarnings warnings;
+    private final Amounts amounts;
+    private final AuditLog auditLog;
+
+    PlanEdits(
+            ApprovedPlans plans,
+            YearActions actions,
+            DirectorTodos todos,
+            YearSubmissionTexts text,
+            PlausibilityWarnings warnings,
+            Amounts amounts,
+            AuditLog auditLog) {
+        this.plans = plans;
+        this.actions = actions;
+        this.todos = todos;
+        this.text = text;
+        this.warnings = warnings;
+        this.amounts = amounts;
+        this.auditLog = auditLog;
+    }
+
+    /** Asks about a cost that rises by more than half of the approved budget. */
+    void checkCost(OperatingYear year, BigDecimal before, BigDecimal after) {
+        BigDecimal budget = plans.of(year).comparison().approvedBudget();
+        BigDecimal rise = after.subtract(before);
+        if (budget.signum() > 0 && rise.add(rise).compareTo(budget) > 0) {
+            warnings.raise("ACTION_COST", amounts.of(after, "COP"), amounts.of(budget, "COP"));
+        }
+    }
+
+    /** Frees the actions that wait for one that is about to leave the plan. */
+    void release(OperatingYear year, UUID leaving) {
+        List<YearAction> plan = actions.of(year.id());
+        for (YearAction released : ActionDependencies.releasedBy(leaving, plan)) {
+            actions.change(released);
+            auditLog.record(PlanActionAudit.changed(
+                    year, PlanActionAudit.RELEASED, ActionAccess.in(plan, released.id()), released));
+        }
+    }
+
+    /** Keeps one to-do open for as long as the changes since the last approval need an amendment. */
+    void changed(OperatingYear year) {
+        ApprovedPlans.PlanState state = plans.of(year);
+        boolean needed = state.amendment() == AmendmentStatus.NEEDED && year.status() == YearStatus.APPROVED;
+        String key = "amend " + year.id() + " " + state.basis().number();
+        if (needed) {
+            todos.raise(
+                    key,
+                    year.initiative(),
+                    text.say("operation.todo.amend", String.valueOf(year.number())),
+                    text.say("operation.todo.amend.details"));
+        }
+        todos.setDone(key, !needed);
+    }
+}

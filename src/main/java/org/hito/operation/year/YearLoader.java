@@ -1,0 +1,33 @@
+package org.hito.operation.year;
+
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
+import org.springframework.stereotype.Component;
+
+/** Loads an operating year for a command, by its initiative and number. */
+@Component
+class YearLoader implements SubjectLoader<OperatingYear> {
+
+    private final VisibleYears years;
+    private final OperatingYearRepository repository;
+
+    YearLoader(VisibleYears years, OperatingYearRepository repository) {
+        this.years = years;
+        this.repository = repository;
+    }
+
+    @Override
+    public OperatingYear find(Target target) {
+        return years.of(target.id("problem.initiative-not-found"), target.number("year", "problem.year-not-found"));
+    }
+
+    @Override
+    public OperatingYear lock(Target target) {
+        return repository.lock(find(target).id());
+    }
+
+    @Override
+    public String page(OperatingYear year) {
+        return year.path();
+    }
+}

@@ -1,0 +1,54 @@
+package org.hito.operation.year.web;
+
+import org.hito.command.Commands;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.Initiatives;
+import org.hito.operation.plan.YearActions;
+import org.hito.operation.year.AddAction;
+import org.hito.operation.year.AmendPlan;
+import org.hito.operation.year.DiscardPlanning;
+import org.hito.operation.year.DropAction;
+import org.hito.operation.year.OperatingYear;
+import org.hito.operation.year.OperatingYearRepository;
+import org.hito.operation.year.PlanNextYear;
+import org.hito.operation.year.PlannedAction;
+import org.hito.operation.year.YearStatus;
+import org.hito.results.design.DesignEvaluation;
+import org.springframework.stereotype.Component;
+import org.springframework.ui.Model;
+
+/** Tells the page of an operating year which marks and commands it offers to the current user. */
+@Component
+class YearControls {
+
+    private final OperatingYearRepository years;
+    private final YearActions actions;
+    private final Initiatives initiatives;
+    private final Commands commands;
+
+    YearControls(OperatingYearRepository years, YearActions actions, Initiatives initiatives, Commands commands) {
+        this.years = years;
+        this.actions = actions;
+        this.initiatives = initiatives;
+        this.commands = commands;
+    }
+
+    void addTo(Model model, OperatingYear year) {
+        Initiative initiative = initiatives.get(year.initiative());
+        boolean ahead = years.isAhead(year);
+        boolean approved = year.status() == YearStatus.APPROVED;
+        model.addAttribute("ahead", ahead);
+        model.addAttribute("working", approved);
+        model.addAttribute("rated", !ahead && (approved || year.status() == YearStatus.REPORTED));
+        model.addAttribute(
+                "tells",
+                actions.of(year.id()).stream()
+                        .limit(1)
+                        .anyMatch(it -> commands.permits(DropAction.class, new PlannedAction(year, it))));
+        model.addAttribute("mayAddAction", approved && commands.permits(AddAction.class, initiative));
+        model.addAttribute("mayAmend", commands.permits(AmendPlan.class, year));
+        model.addAttribute("mayPlanAhead", year.open() && commands.permits(PlanNextYear.class, initiative));
+        model.addAttribute("mayDiscard", ahead && commands.permits(DiscardPlanning.class, year));
+        model.addAttribute("designs", year.open() && commands.permits(DesignEvaluation.class, initiative));
+    }
+}

@@ -1,0 +1,133 @@
+package org.hito.operation.year;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import org.hito.council.rule.Vote;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
+import org.hito.testing.HitoTest;
+import org.hito.testing.TestClock;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import tools.jackson.databind.JsonNode;
+
+/** Tests that next year is planned while this one runs, and takes over on 1 January. */
+@HitoTest
+@AtDepth(Depth.CI)
+class PlanAheadIT extends YearTestBase {
+
+    @Autowired
+    YearEndReminders reminders;
+
+    @Autowired
+    RunningYears running;
+
+    @Test
+    void thePlanWaitsForJanuaryAndTheOldYearEndsBesideIt() {
+        send(409, home + "/years", Map.of("year", year + 1));
+        moveTo(LocalDate.of(year, 9, 1));
+        send(
+                200,
+                home + "/years/" + year + "/actions/"
+                        + year(year).at("/actions/0/id").asString(),
+                Map.of("progress", 75));
+        send(409, home + "/years", Map.of("year", year + 2));
+        assertThat(page(home + "/years")).contains("Planear " + (year + 1));
+
+        send(201, home + "/years", Map.of("year", year + 1));
+
+        send(409, home + "/years", Map.of("year", year + 1));
+        JsonNode task = read("/tasks?initiative=" + stage.initiative())
+                .path("items")
+                .valueStream()
+                .filter(it -> it.path("form").asString().equals("plan-year"))
+                .findFirst()
+                .orElseThrow();
+        assertThat(Instant.parse(task.path("due").asString())
+                        .atZone(TestClock.ZONE)
+                        .toLocalDate())
+                .isEqualTo(LocalDate.of(year, 12, 31));
+        assertThat(read("/tasks/" + task.path("id").asString() + "/form")
+                        .at("/data/actions/0/money")
+                        .asLong())
+                .isEqualTo(15_000_000);
+        plan(action("Feria", year + 1, 15), action("Misión", year + 1, 40));
+        creation.council(stage, Vote.APPROVE);
+        assertThat(runningYear()).isEqualTo(year);
+        assertThat(page(home + "/years/" + (year + 1))).contains("rige desde el 1 de enero");
+        send(
+                409,
+                home + "/years/" + (year + 1) + "/actions/"
+                        + year(year + 1).at("/actions/1/id").asString(),
+                Map.of("progress", 5));
+        send(201, home + "/actions", Map.of("data", action("Taller", year + 1, 1)));
+        assertThat(year(year + 1).path("actions")).hasSize(3);
+
+        moveTo(LocalDate.of(year + 1, 1, 2));
+        reminders.remind();
+        reminders.remind();
+
+        assertThat(runningYear()).isEqualTo(year + 1);
+        assertThat(running.in(List.of(stage.initiative()), year)
+                        .get(stage.initiative())
+                        .year()
+                        .number())
+                .isEqualTo(year);
+        assertThat(openTodos()).singleElement().asString().contains("Boletín").doesNotContain("Feria");
+        reportYear();
+        creation.council(stage, Vote.RETURN);
+        assertThat(statuses()).containsExactly("1 APPROVED", "0 CLOSED");
+        assertThat(openTodos()).hasSize(2).anyMatch(it -> it.contains("informe de " + year));
+    }
+
+    @Test
+    void aDiscardedYearBeginsWhenThisOneEndsAndTheDirectorIsRemindedOnce() {
+        moveTo(LocalDate.of(year, 11, 2));
+        reminders.remind();
+        reminders.remind();
+        assertThat(page("/inbox")).containsOnlyOnce("Ya puede planear");
+        send(201, home + "/years", Map.of("year", year + 1));
+        assertThat(page("/inbox")).doesNotContain("Ya puede planear");
+
+        send(200, home + "/years/" + (year + 1) + "/discard", Map.of());
+
+        assertThat(statuses()).containsExactly("0 APPROVED");
+        assertThat(creation.waiting(stage)).doesNotContain("plan-year");
+        reportYear();
+        creation.council(stage, Vote.APPROVE);
+        assertThat(statuses()).containsExactly("1 PLANNING", "0 CLOSED");
+        send(409, home + "/years/" + (year + 1) + "/discard", Map.of());
+    }
+
+    @Test
+    void aHoldAndAClosureApplyToBothYears() {
+        moveTo(LocalDate.of(year, 10, 1));
+        send(201, home + "/years", Map.of("year", year + 1));
+        send(200, home + "/hold", GROUNDS);
+        assertThat(jdbc.sql("SELECT rests FROM operation_year WHERE initiative = ?")
+                        .param(stage.initiative())
+                        .query(Boolean.class)
+                        .list())
+                .containsExactly(true, true);
+        recordsMatchTheAuditLog();
+        send(200, home + "/resume", GROUNDS);
+        reportYear();
+        creation.council(stage, Vote.REJECT);
+
+        creation.workOn(stage, "close-in-order");
+
+        assertThat(statuses()).containsExactly("1 CLOSED", "0 CLOSED");
+        assertThat(creation.waiting(stage)).isEmpty();
+    }
+
+    private int runningYear() {
+        return running.of(List.of(stage.initiative()))
+                .get(stage.initiative())
+                .year()
+                .number();
+    }
+}
