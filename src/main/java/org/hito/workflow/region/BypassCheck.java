@@ -41,9 +41,78 @@ final class BypassCheck {
     /** At most one notice for each step. */
     static List<ModelFault> of(String file, ProcessReviews reviews) {
         BypassCheck check = new BypassCheck(file, reviews);
-        return reviews.steps().stream()
-                .flatMap(it -> check.at(it).or(() -> check.after(it)).or(() -> check.emptyAnswer(it)).stream())
+        return Stream.concat(
+                        reviews.steps().stream()
+                                .flatMap(it -> check
+                                        .at(it)
+                                        .or(() -> check.after(it))
+                                        .or(() -> check.emptyAnswer(it))
+                                        .or(() -> check.weakDecision(it))
+                                        .stream()),
+                        reviews.index().nodes().stream()
+                                .filter(it -> RequestModel.isVote(it.element()))
+                                .flatMap(it -> check.ignoredVote(it).stream()))
                 .toList();
+    }
+
+    private Optional<ModelFault> ignoredVote(Node vote) {
+        Set<String> ends =
+                index.nodes().stream().filter(Node::isOutcome).map(Node::id).collect(Collectors.toSet());
+        return unread(vote, RequestModel.APPROVED, ends).map(it -> notice("bypass-ignored", vote, vote.id(), it));
+    }
+
+    /** A review's decision that another step overwrites before anything reads it, or that approves when it is left empty. */
+    private Optional<ModelFault> weakDecision(FlowNode step) {
+        Node review = index.node(step.getId());
+        return reviews.variables().setBy(review.id()).stream()
+                .filter(it -> reviews.isRequest()
+                        && reviews.isReview(review.id())
+                        && !MemberStep.is(step)
+                        && !it.values().isEmpty()
+                        && !reviews.edits(step).containsKey(it.name()))
+                .flatMap(decision -> unread(review, decision.name(), askingAgain(review, decision.name()))
+                        .map(it -> notice("bypass-ignored", review, review.id(), it))
+                        .or(() -> Optional.of(decision)
+                                .filter(this::approvesIfEmpty)
+                                .map(it -> ModelFault.notice(file, review.id(), "bypass-undecided")
+                                        .along(List.of(review.id()))))
+                        .stream())
+                .findFirst();
+    }
+
+    private Set<String> askingAgain(Node review, String key) {
+        return reviews.steps().stream()
+                .map(FlowNode::getId)
+                .filter(it -> order.ahead(review.id()).contains(it)
+                        && reviews.variables().setBy(it).stream()
+                                .anyMatch(answer -> answer.name().equals(key)))
+                .collect(Collectors.toSet());
+    }
+
+    /** A path from the node to one of the goals on which nothing reads the answer. */
+    private Optional<List<String>> unread(Node from, String answer, Set<String> goals) {
+        Predicate<Node> readsIt = it -> reads(it).contains(answer);
+        return readsIt.test(from)
+                ? Optional.empty()
+                : path(from.id(), goals, readsIt.and(it -> !goals.contains(it.id())));
+    }
+
+    /** The first option is the favourable one. */
+    private boolean approvesIfEmpty(CustomVariables.Variable decision) {
+        return decision.nullable()
+                && reviews.variables().withResults(decision.name()).size() == 1
+                && index.nodes().stream()
+                        .filter(it -> reads(it).contains(decision.name()))
+                        .map(index::exits)
+                        .allMatch(flows -> chosen(flows, Map.of(decision.name(), Optional.empty()))
+                                .toList()
+                                .equals(chosen(
+                                                flows,
+                                                Map.of(
+                                                        decision.name(),
+                                                        Optional.of(decision.values()
+                                                                .get(0))))
+                                        .toList()));
     }
 
     private Optional<ModelFault> at(FlowNode step) {

@@ -258,11 +258,12 @@ final class ProcessReviews {
         return isRequest() && field.type() == FieldType.NUMBER;
     }
 
+    /** The keys of a form's numbers, and of the lists and groups that contain one. */
     private Set<String> figures(String form) {
         return steps.stream()
                 .filter(it -> ModelFiles.formRef(it).equals(form) && !MemberStep.is(it))
                 .flatMap(this::fields)
-                .filter(this::isFigure)
+                .filter(it -> nested(Stream.of(it)).anyMatch(this::isFigure))
                 .map(FormField::key)
                 .collect(Collectors.toSet());
     }

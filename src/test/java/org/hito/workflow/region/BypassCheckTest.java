@@ -204,6 +204,31 @@ class BypassCheckTest {
     }
 
     @Test
+    void aVoteWhoseResultNothingReadsIsReported() {
+        DrawnRequest drawn = new DrawnRequest("buy").end("Yes").vote("Vote").flows("Start > Vote", "Vote? > Yes");
+
+        assertThat(bypasses(drawn))
+                .extracting(ModelFault::element, ModelFault::key)
+                .containsExactly(tuple("Vote", "bypass-ignored"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, Legal bypass-ignored", "false, Boss bypass-undecided"})
+    void aDecisionThatIsOverwrittenOrApprovesWhenEmptyIsReported(boolean twice, String expected) {
+        String decision =
+                "{'type':'radio','key':'ok','label':'¿Sí?','validate':{'required':%s},'values':[{'value':'Y','label':'Sí'},{'value':'N','label':'No'}]}"
+                        .formatted(twice);
+        request.task("Legal", "secretary", twice ? decision : READ_ONLY_AMOUNT)
+                .task("Boss", "director", decision)
+                .gateway("Ok")
+                .flows("Start > Legal", "Legal > Boss", "Boss > Ok", "Ok > No : ok == 'N'", "Ok > Yes");
+
+        assertThat(bypasses(request))
+                .extracting(it -> it.element() + " " + it.key())
+                .containsExactly(expected);
+    }
+
+    @Test
     void membersWhoCanEnterAnotherAmountAreReported() {
         request.review("Boss", "director")
                 .task("Each", "professional", AMOUNT)

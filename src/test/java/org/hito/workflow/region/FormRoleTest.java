@@ -83,6 +83,17 @@ class FormRoleTest {
     }
 
     @Test
+    void aListWithANumberIsAFigure() {
+        request.task(
+                        "Quote",
+                        "secretary",
+                        "{'type':'dynamiclist','path':'items','label':'Ítems','components':[%s]}".formatted(PRICE))
+                .flows("Start > Quote", "Quote > Yes");
+
+        assertThat(roles(request.files()).get("buy/buy-quote").figures()).containsExactly("items");
+    }
+
+    @Test
     void aSharedFormIsAReviewOnlyInTheRequestThatDecidesWithIt() {
         request.review("Boss", "director").flows("Start > Boss", "Boss? > Yes : boss == 'APPROVE'", "Boss? > No");
         SortedMap<String, byte[]> files = request.files();
