@@ -64,9 +64,11 @@ final class CatchUpBehavior {
                     .filter(endedWithin(execution, (ScopeImpl) execution.getActivity()))
                     .anyMatch(it -> it.getPriority() == PRIORITY);
             if (caughtUp
-                    && !catchUp.get()
-                            .otherTokens(execution.getProcessInstanceId())
-                            .isEmpty()) {
+                    && catchUp.get()
+                            .isMainFlowElsewhere(
+                                    execution.getProcessInstanceId(),
+                                    execution.getProcessDefinitionId(),
+                                    execution.getActivity().getId())) {
                 execution.end(true);
             } else {
                 super.doLeave(execution);

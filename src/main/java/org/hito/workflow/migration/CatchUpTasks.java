@@ -121,6 +121,23 @@ class CatchUpTasks {
                 .toList();
     }
 
+    /** False if the main flow waits for the end of this subprocess. It may also have ended, through a vote that was already open. */
+    boolean isMainFlowElsewhere(String instance, String definition, String subprocess) {
+        if (!otherTokens(instance).isEmpty()) {
+            return true;
+        }
+        FlowGraph graph = state.graph(definition);
+        FlowNode block = graph.find(subprocess).orElseThrow();
+        Set<FlowNode> later = graph.from(
+                FlowGraph.outgoing(block).stream().map(SequenceFlow::getTarget).toList());
+        return tree.instance(instance).order().stream()
+                .flatMap(it -> graph.find(it).stream())
+                .filter(it -> !it.equals(block) && it.getParentElement().equals(block.getParentElement()))
+                .reduce((earlier, last) -> last)
+                .filter(it -> it instanceof EndEvent && later.contains(it))
+                .isPresent();
+    }
+
     /** The elements of the open catch-up tasks of this instance. */
     List<String> elements(String instance) {
         return inTreeOf(instance).stream()

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import org.camunda.bpm.engine.RuntimeService;
+import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.testing.AtDepth;
+import org.hito.testing.ChangedProcess;
 import org.hito.testing.Depth;
 import org.hito.workflow.migration.DuplicateSteps;
 import org.hito.workflow.task.MyTasks;
@@ -42,6 +44,27 @@ class SubprocessMigrationIT extends MigrationTestBase {
         assertThat(incidents(stage)).isEmpty();
         creation.workUntilNothingWaits(stage);
         assertThat(creation.openRound(stage).item().submission()).isEqualTo(1);
+    }
+
+    @Test
+    void aYearThatClosesBeforeItsSubprocessIsCaughtUpDoesNotRunAgain() {
+        Stage stage = at("identify-actors");
+        // Four milestones, and the first plan.
+        for (int vote = 0; vote < 5; vote++) {
+            creation.workUntilNothingWaits(stage);
+            creation.council(stage, Vote.APPROVE);
+        }
+        creation.workUntilNothingWaits(stage);
+        activate(new ChangedProcess("operation/operating-year")
+                .subprocess("UserTask_ReviewFactors", "one", "two")
+                .files());
+        migrate(stage, "CATCH_UP");
+        creation.council(stage, Vote.APPROVE);
+
+        complete(stage, "one");
+        complete(stage, "two");
+
+        assertThat(forms(stage)).containsExactly("plan-year");
     }
 
     @Test
