@@ -106,12 +106,8 @@ final class InitiativeOperations {
                             ? Map.of("grounds", it.grounds(), "goal", it.chamber.unique("Otro objetivo"))
                             : Map.of("grounds", it.grounds()))
                     .weight(2),
-            post(ONE + "/years")
-                    .where("initiative", OPERATING)
-                    .when(it -> it.chamber.today().getMonthValue() >= 9)
-                    .with(it -> Map.of("year", it.chamber.today().getYear() + 1))
-                    .weight(6),
-            post(ONE + "/years/{year}/discard").where("year", is("/status", "PLANNING")),
+            planAhead().weight(12).essential(),
+            planAhead().then(post(ONE + "/years/{last/year}/discard")).weight(3).essential(),
             post(ACTION + "/preview")
                     .where("initiative", OPERATING)
                     .where("year", APPROVED)
@@ -164,6 +160,12 @@ final class InitiativeOperations {
                     .with(InitiativeOperations::newColleague)
                     .weight(3)
                     .essential(),
+            // A step of a request waits if everybody who could do it wrote the request, or did its other review.
+            post(ONE + "/team")
+                    .by(Who.DIRECTOR)
+                    .when(InitiativeOperations::hasRequestWithoutHolder)
+                    .with(InitiativeOperations::newColleague)
+                    .remedy(),
             delete(ONE + "/team/{colleague}?role={colleague/role}")
                     .by(Who.DIRECTOR)
                     .where("colleague", is("/role", "PROFESSIONAL", "SECRETARY"))
@@ -199,6 +201,23 @@ final class InitiativeOperations {
     private static boolean hasLostItsDirector(Attempt attempt) {
         return attempt.chamber.all(attempt.fill(ONE + "/team")).stream()
                 .noneMatch(is("/person", attempt.fill("{initiative/director}")).and(is("/active", "true")));
+    }
+
+    private static boolean hasRequestWithoutHolder(Attempt attempt) {
+        return attempt.chamber.all(attempt.fill(ONE + "/requests")).stream()
+                .anyMatch(is("/status", "OPEN").and(it -> it.path("holders").isEmpty()));
+    }
+
+    private static Operation planAhead() {
+        return post(ONE + "/years")
+                .where("initiative", OPERATING)
+                .when(it -> it.chamber.today().getMonthValue() >= 9
+                        && it.chamber.all(it.fill(ONE + "/years")).stream()
+                                .limit(1)
+                                .anyMatch(is(
+                                        "/year",
+                                        String.valueOf(it.chamber.today().getYear()))))
+                .with(it -> Map.of("year", it.chamber.today().getYear() + 1));
     }
 
     /** Changes an answer that somebody may have reviewed. */
