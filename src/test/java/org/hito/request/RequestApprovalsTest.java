@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.hito.testing.DrawnRequest.AMOUNT;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.delete;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.patch;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 
 import java.time.Duration;
@@ -65,7 +66,8 @@ class RequestApprovalsTest extends ReleaseTestBase {
     protected void restoreStandardRelease() {
         if (!releases.ownFiles(releases.active().id()).containsKey(shortcut().file())) {
             Map<String, String> files = new TreeMap<>();
-            Stream.of(shortcut(), editable(), fourEyes(), parallel(), quoted()).forEach(it -> files.putAll(it.texts()));
+            Stream.of(shortcut(), editable(), fourEyes(), parallel(), quoted(), eachSecretary())
+                    .forEach(it -> files.putAll(it.texts()));
             files.putAll(guidedWithOldFlaw());
             files.putAll(sharedForm());
             activate(files);
@@ -132,6 +134,14 @@ class RequestApprovalsTest extends ReleaseTestBase {
         files.remove("forms/requests/shared-second.form");
         files.computeIfPresent(drawn.file(), (name, model) -> model.replace("shared-second", "shared-first"));
         return files;
+    }
+
+    private static DrawnRequest eachSecretary() {
+        return new DrawnRequest("each")
+                .task("Sign", "secretary", "{'type':'checkbox','key':'signed','label':'Firmo'}")
+                .forEachMember("Sign")
+                .end("Yes")
+                .flows("Start > Sign", "Sign > Yes");
     }
 
     private static DrawnRequest fourEyes() {
@@ -336,6 +346,22 @@ class RequestApprovalsTest extends ReleaseTestBase {
         assertThat(read(requester, "/api" + path).path("steps").valueStream().map(it -> it.path("title")
                         .asString()))
                 .containsExactly("Start", "First", "First");
+    }
+
+    @Test
+    void aMemberDoesNotAlsoAnswerForOneWhoseAccountWasClosed() {
+        UUID leaver = join("SECRETARY");
+        start(requester, "each", LARGE);
+        complete(secretary, "each-sign", Map.of("signed", true));
+
+        Answer.of(
+                mvc,
+                200,
+                patch("/api/people/" + leaver).with(as.person(creation.person("admin", "ADMINISTRATOR"))),
+                "{\"enabled\":false}");
+
+        assertThat(task(secretary, "each-sign")).isEmpty();
+        assertThat(task(director, "each-sign")).isPresent();
     }
 
     @Test

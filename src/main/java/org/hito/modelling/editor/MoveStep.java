@@ -78,7 +78,10 @@ class MoveStep implements GuidedChange {
         return editableSteps.withoutUnusedForms(texts.withGraph(draft, graph), block.refusals());
     }
 
-    /** A questionnaire stays among the questionnaires, and a conditional step after the answers that it depends on. */
+    /**
+     * A questionnaire stays among the questionnaires, a conditional step after the answers that it depends on, and a request's review
+     * out of the reach of other limits.
+     */
     private Stream<Element> destinations(DraftFile file, StepBlock block, List<Element> places) {
         ProcessGraph graph = block.graph();
         List<Element> nodes = block.nodes();
@@ -88,6 +91,10 @@ class MoveStep implements GuidedChange {
                 .filter(it ->
                         !graph.target(StepBlock.onward(graph, it).orElseThrow()).equals(first))
                 .filter(it -> file.isOwnStep(block.task()) || file.isFreeStep(it))
+                .filter(it -> !(file.isRequest() && block.isReview())
+                        || ConditionalBranches.around(graph, block.task())
+                                .containsAll(ConditionalBranches.around(
+                                        graph, editableSteps.predecessor(file, graph, it, null))))
                 .filter(it -> block.condition().isEmpty()
                         || conditions.areAnswered(
                                 file, ModelXml.id(it), block.condition().get().expression()));

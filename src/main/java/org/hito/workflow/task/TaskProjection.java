@@ -2,6 +2,7 @@ package org.hito.workflow.task;
 
 import java.time.Clock;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -150,7 +151,12 @@ public class TaskProjection implements TaskWatcher {
         String form = form(task);
         TaskScope scope = router.scope(before);
         TaskAssignment assignment = assignments.of(task.getProcessDefinitionId(), element, form);
-        Set<UUID> excluded = router.excluded(task.getProcessDefinitionId(), element, form, before.businessKey(), scope);
+        Set<UUID> excluded = new HashSet<>(
+                router.excluded(task.getProcessDefinitionId(), element, form, before.businessKey(), scope));
+        if (scope.requester() != null) {
+            // Nobody gives a second member's approval of a request.
+            excluded.addAll(table.otherMembers(before.id()));
+        }
         Route route = table.reassignedTo(before.id())
                 .filter(it -> !excluded.contains(it))
                 .flatMap(router::toPerson)

@@ -118,6 +118,20 @@ class TaskTable {
                 .update();
     }
 
+    /** Those who hold or have done another member's task in the same run of this step. */
+    Set<UUID> otherMembers(String id) {
+        return jdbc.sql(
+                        """
+        SELECT coalesce(other.done_by, other.reassigned_to) FROM inbox_task t
+        JOIN inbox_task other ON other.business_key = t.business_key AND other.element = t.element AND other.id <> t.id
+        WHERE t.id = ? AND t.per_member AND (other.state = 'OPEN' OR other.done_at > t.created)
+          AND coalesce(other.done_by, other.reassigned_to) IS NOT NULL
+        """)
+                .param(id)
+                .query(UUID.class)
+                .set();
+    }
+
     void reassignTo(String id, UUID person) {
         jdbc.sql("UPDATE inbox_task SET reassigned_to = ? WHERE id = ?")
                 .params(person, id)

@@ -3,6 +3,9 @@ package org.hito.modelling.editor;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -65,6 +68,20 @@ class GuidedReviewsTest {
                                 .toList()))
                 .containsExactly(List.of("amount >= 50"), List.of("amount > 20"), List.of("amount > 5"));
         assertThat(faults()).isEmpty();
+    }
+
+    @Test
+    void aReviewCannotBeMovedIntoABranchThatHasItsOwnEnd() throws IOException {
+        String trip = "bpmn/requests/trip.bpmn";
+        GuidedEditor drawn = new GuidedEditor();
+        Path root = Path.of("src/main/resources/demo/release");
+        try (Stream<Path> files = Files.walk(root)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                drawn.files().put(root.relativize(file).toString().replace('\\', '/'), Files.readAllBytes(file));
+            }
+        }
+
+        assertThat(drawn.elements("move", trip)).isEmpty();
     }
 
     @Test
