@@ -49,7 +49,7 @@ public class ComparedColumnsTest {
             community_logo | content
             community_setting | value
             operation_action | year axis name deliverable owner starts_on ends_on waits waits_for money indicator
-            operation_action | baseline progress status note
+            operation_action | baseline progress status note dropped_on
             operation_agreement | text person
             operation_signature | version organisation signer signed_on on_paper person
             operation_representation | topic forum outcome person
