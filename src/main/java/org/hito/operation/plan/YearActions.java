@@ -54,6 +54,12 @@ public class YearActions {
 
     /** Those that were dropped from the plan, which no other method returns. */
     public List<YearAction> dropped(UUID year) {
+        return RequestCache.read(new Dropped(year), () -> readDropped(year));
+    }
+
+    private record Dropped(UUID year) {}
+
+    private List<YearAction> readDropped(UUID year) {
         return jdbc.sql(
                         "SELECT *, starts_on AS start, ends_on AS \"end\" FROM operation_action WHERE year = ? AND dropped_on IS NOT NULL ORDER BY dropped_on, name")
                 .param(year)

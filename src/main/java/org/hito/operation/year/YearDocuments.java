@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 import org.hito.council.item.FrozenDocumentRenderer;
 import org.hito.council.item.FrozenDocuments;
 import org.hito.platform.Ids;
+import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -89,6 +90,12 @@ class YearDocuments implements FrozenDocuments, FrozenDocumentRenderer {
 
     /** Oldest first. */
     List<YearDocument> of(UUID year) {
+        return RequestCache.read(new Of(year), () -> read(year));
+    }
+
+    private record Of(UUID year) {}
+
+    private List<YearDocument> read(UUID year) {
         return jdbc.sql("SELECT * FROM operation_paper WHERE year = ? ORDER BY number")
                 .param(year)
                 .query(ROW)
