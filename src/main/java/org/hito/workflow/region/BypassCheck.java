@@ -30,89 +30,32 @@ final class BypassCheck {
     private final ProcessReviews reviews;
     private final FlowIndex index;
     private final ForwardOrder order;
+    private final ProcessPaths paths;
 
     private BypassCheck(String file, ProcessReviews reviews) {
         this.file = file;
         this.reviews = reviews;
         this.index = reviews.index();
         this.order = reviews.order();
+        this.paths = new ProcessPaths(file, reviews);
     }
 
     /** At most one notice for each step. */
     static List<ModelFault> of(String file, ProcessReviews reviews) {
         BypassCheck check = new BypassCheck(file, reviews);
+        DecisionCheck decisions = new DecisionCheck(file, reviews);
         return Stream.concat(
                         reviews.steps().stream()
                                 .flatMap(it -> check
                                         .at(it)
                                         .or(() -> check.after(it))
                                         .or(() -> check.emptyAnswer(it))
-                                        .or(() -> check.weakDecision(it))
+                                        .or(() -> decisions.ofReview(it))
+                                        .or(() -> check.newFigure(it))
                                         .stream()),
                         reviews.index().nodes().stream()
-                                .filter(it -> RequestModel.isVote(it.element()))
-                                .flatMap(it -> check.ignoredVote(it).stream()))
+                                .flatMap(it -> decisions.ofVote(it).or(() -> decisions.ofLimit(it)).stream()))
                 .toList();
-    }
-
-    private Optional<ModelFault> ignoredVote(Node vote) {
-        Set<String> ends =
-                index.nodes().stream().filter(Node::isOutcome).map(Node::id).collect(Collectors.toSet());
-        return unread(vote, RequestModel.APPROVED, ends).map(it -> notice("bypass-ignored", vote, vote.id(), it));
-    }
-
-    /** A review's decision that another step overwrites before anything reads it, or that approves when it is left empty. */
-    private Optional<ModelFault> weakDecision(FlowNode step) {
-        Node review = index.node(step.getId());
-        return reviews.variables().setBy(review.id()).stream()
-                .filter(it -> reviews.isRequest()
-                        && reviews.isReview(review.id())
-                        && !MemberStep.is(step)
-                        && !it.values().isEmpty()
-                        && !reviews.edits(step).containsKey(it.name()))
-                .flatMap(decision -> unread(review, decision.name(), askingAgain(review, decision.name()))
-                        .map(it -> notice("bypass-ignored", review, review.id(), it))
-                        .or(() -> Optional.of(decision)
-                                .filter(this::approvesIfEmpty)
-                                .map(it -> ModelFault.notice(file, review.id(), "bypass-undecided")
-                                        .along(List.of(review.id()))))
-                        .stream())
-                .findFirst();
-    }
-
-    private Set<String> askingAgain(Node review, String key) {
-        return reviews.steps().stream()
-                .map(FlowNode::getId)
-                .filter(it -> order.ahead(review.id()).contains(it)
-                        && reviews.variables().setBy(it).stream()
-                                .anyMatch(answer -> answer.name().equals(key)))
-                .collect(Collectors.toSet());
-    }
-
-    /** A path from the node to one of the goals on which nothing reads the answer. */
-    private Optional<List<String>> unread(Node from, String answer, Set<String> goals) {
-        Predicate<Node> readsIt = it -> reads(it).contains(answer);
-        return readsIt.test(from)
-                ? Optional.empty()
-                : path(from.id(), goals, readsIt.and(it -> !goals.contains(it.id())));
-    }
-
-    /** The first option is the favourable one. */
-    private boolean approvesIfEmpty(CustomVariables.Variable decision) {
-        return decision.nullable()
-                && reviews.variables().withResults(decision.name()).size() == 1
-                && index.nodes().stream()
-                        .filter(it -> reads(it).contains(decision.name()))
-                        .map(index::exits)
-                        .allMatch(flows -> chosen(flows, Map.of(decision.name(), Optional.empty()))
-                                .toList()
-                                .equals(chosen(
-                                                flows,
-                                                Map.of(
-                                                        decision.name(),
-                                                        Optional.of(decision.values()
-                                                                .get(0))))
-                                        .toList()));
     }
 
     private Optional<ModelFault> at(FlowNode step) {
@@ -120,8 +63,23 @@ final class BypassCheck {
                 .filter(it -> reviews.membersRepeat(step))
                 .or(() -> Optional.of("bypass-requester").filter(it -> reviews.isDecidedByRequester(step)))
                 .or(() -> Optional.of("bypass-answered").filter(it -> reviews.isAnsweredByRequester(step)))
-                .or(() -> Optional.of("bypass-new-figure").filter(it -> reviews.addsUnreadFigure(step)))
                 .map(it -> ModelFault.notice(file, step.getId(), it).along(List.of(step.getId())));
+    }
+
+    /** A price under a key of its own opens no limit. If it is entered after the last approval, nobody sees it either. */
+    private Optional<ModelFault> newFigure(FlowNode step) {
+        String id = step.getId();
+        return reviews.unreadFigures(step).findFirst().flatMap(figure -> {
+            if (reviews.hasLimit()) {
+                return Optional.of(ModelFault.notice(file, id, "bypass-new-figure", figure.label())
+                        .along(List.of(id)));
+            }
+            return passedBefore(id)
+                    .filter(it -> isApproval(it) && !reviews.isReview(id))
+                    .findFirst()
+                    .flatMap(passed ->
+                            escape(id, this::isApproval).map(it -> paths.notice("bypass-late-figure", passed, id, it)));
+        });
     }
 
     /** A missing answer exceeds no limit. A model whose conditions name {@code null} has provided for it. */
@@ -131,9 +89,10 @@ final class BypassCheck {
                         .flatMap(it -> it.outgoing().stream())
                         .noneMatch(it -> it.variables().contains(answer)
                                 && it.condition().contains("null")))
-                .flatMap(answer -> index.nodes().stream().filter(it -> reads(it).contains(answer)))
-                .flatMap(limit -> path(step.getId(), Set.of(limit.id()), it -> false).stream()
-                        .map(it -> notice("bypass-empty", limit, step.getId(), it)))
+                .flatMap(answer ->
+                        index.nodes().stream().filter(it -> paths.reads(it).contains(answer)))
+                .flatMap(limit -> paths.path(step.getId(), Set.of(limit.id()), it -> false).stream()
+                        .map(it -> paths.notice("bypass-empty", limit, step.getId(), it)))
                 .findFirst();
     }
 
@@ -143,7 +102,7 @@ final class BypassCheck {
             return Optional.empty();
         }
         String step = editor.getId();
-        Predicate<Node> isLimit = it -> !Collections.disjoint(reads(it), edits.keySet());
+        Predicate<Node> isLimit = it -> !Collections.disjoint(paths.reads(it), edits.keySet());
         // A reviewer may change an answer if a limit then applies to it.
         Predicate<Node> limitsReviewer = isLimit.and(it -> reviews.isReview(step));
         Stream<ModelFault> limits =
@@ -166,7 +125,7 @@ final class BypassCheck {
     /** Nobody looks at the change, although it is a reviewer's, or comes after somebody else's step, such as a signature. */
     private Optional<ModelFault> unchecked(String step, Predicate<Node> isCheck) {
         if (reviews.isReview(step)) {
-            return escape(step, isCheck).map(it -> notice("bypass-reviewer", index.node(step), step, it));
+            return escape(step, isCheck).map(it -> paths.notice("bypass-reviewer", index.node(step), step, it));
         }
         return passedBefore(step)
                 .filter(it -> reviews.isOthersStep(it.id()))
@@ -179,29 +138,11 @@ final class BypassCheck {
                 index.nodes().stream().filter(it -> isSame(it, passed)).toList();
         Predicate<Node> returns = node -> same.stream().anyMatch(it -> order.leadsTo(node.id(), it.id()));
         return escape(step, returns.or(alsoSafe)).stream().map(escape -> {
-            List<String> whole =
-                    new ArrayList<>(path(passed.id(), Set.of(step), it -> false).orElse(List.of(passed.id(), step)));
+            List<String> whole = new ArrayList<>(
+                    paths.path(passed.id(), Set.of(step), it -> false).orElse(List.of(passed.id(), step)));
             whole.addAll(escape.subList(1, escape.size()));
-            return notice(key, passed, step, whole);
+            return paths.notice(key, passed, step, whole);
         });
-    }
-
-    private ModelFault notice(String key, Node passed, String step, List<String> nodes) {
-        List<String> elements = new ArrayList<>(nodes);
-        for (int i = 1; i < nodes.size(); i++) {
-            String next = nodes.get(i);
-            index.exits(index.node(nodes.get(i - 1))).stream()
-                    .filter(it -> it.target().equals(next))
-                    .findFirst()
-                    .ifPresent(it -> elements.add(it.id()));
-        }
-        String names = nodes.stream()
-                .map(index::node)
-                .filter(it -> it.equals(passed) || it.isOutcome() || StandardSteps.waits(it.element()))
-                .map(it -> ElementName.label(it.element()))
-                .collect(Collectors.joining(" → "));
-        return ModelFault.notice(file, step, key, ElementName.label(passed.element()), names)
-                .along(elements);
     }
 
     /** The nodes that an instance may have passed when it does the step, earliest first. */
@@ -226,16 +167,6 @@ final class BypassCheck {
         return reviews.isReview(node.id()) || RequestModel.isVote(node.element());
     }
 
-    /** The answers that a decision table or the conditions after the node read. */
-    private Set<String> reads(Node node) {
-        return Stream.concat(
-                        node.outgoing().stream().flatMap(it -> it.variables().stream()),
-                        reviews.variables().ruleTasks().stream()
-                                .filter(it -> it.id().equals(node.id()))
-                                .flatMap(it -> it.inputs().keySet().stream()))
-                .collect(Collectors.toSet());
-    }
-
     /** A second task with the same form, a second vote, or a second gateway with the same conditions does as well. */
     private boolean isSame(Node node, Node passed) {
         return node.equals(passed)
@@ -256,12 +187,13 @@ final class BypassCheck {
         Set<String> ends =
                 index.nodes().stream().filter(Node::isOutcome).map(Node::id).collect(Collectors.toSet());
         if (!reviews.isRequest()) {
-            return path(step, ends, closed);
+            return paths.path(step, ends, closed);
         }
         Set<String> favourable = favourablePath();
         favourable.retainAll(ends);
         boolean mayGiveUp = reviews.isReview(step) || reviews.isCorrection(step);
-        return path(step, favourable, closed).or(() -> mayGiveUp ? Optional.empty() : path(step, ends, closed));
+        return paths.path(step, favourable, closed)
+                .or(() -> mayGiveUp ? Optional.empty() : paths.path(step, ends, closed));
     }
 
     /** The nodes that are reached if the council approves, and every reviewer chooses the first option. */
@@ -280,42 +212,10 @@ final class BypassCheck {
         while (!pending.isEmpty()) {
             Node node = index.node(pending.pop());
             List<String> next = index.starts(node.id());
-            (next.isEmpty() ? chosen(index.exits(node), answers) : next.stream())
+            (next.isEmpty() ? ProcessPaths.chosen(index.exits(node), answers) : next.stream())
                     .filter(reached::add)
                     .forEach(pending::push);
         }
         return reached;
-    }
-
-    private static Stream<String> chosen(List<Flow> flows, Map<String, Optional<Object>> answers) {
-        boolean met = flows.stream().anyMatch(it -> holds(it, answers).orElse(false));
-        return flows.stream()
-                .filter(it -> it.isDefault() ? !met : holds(it, answers).orElse(true))
-                .map(Flow::target);
-    }
-
-    /** Empty if the flow has no condition, or one that depends on other answers. */
-    private static Optional<Boolean> holds(Flow flow, Map<String, Optional<Object>> answers) {
-        return flow.condition().isEmpty() || !answers.keySet().containsAll(flow.variables())
-                ? Optional.empty()
-                : Conditions.evaluate(flow.condition(), answers);
-    }
-
-    /** The shortest path to one of the goals that passes no closed node, with both of its ends. */
-    private Optional<List<String>> path(String from, Set<String> goals, Predicate<Node> closed) {
-        Set<String> seen = new HashSet<>(Set.of(from));
-        Deque<List<String>> paths = new ArrayDeque<>(List.of(List.of(from)));
-        while (!paths.isEmpty()) {
-            List<String> path = paths.poll();
-            String last = path.get(path.size() - 1);
-            if (goals.contains(last)) {
-                return Optional.of(path);
-            }
-            index.next(last).stream()
-                    .filter(it -> seen.add(it) && !closed.test(index.node(it)))
-                    .forEach(it -> paths.add(
-                            Stream.concat(path.stream(), Stream.of(it)).toList()));
-        }
-        return Optional.empty();
     }
 }

@@ -162,17 +162,17 @@ final class ProcessReviews {
                 .filter(it -> !edits(step).containsKey(it));
     }
 
-    /** Whether a correction asks for a figure under a new key, while the limits go on reading another. */
-    boolean addsUnreadFigure(FlowNode step) {
+    /** The figures that a step of a request asks for under a new key, and that no condition reads. */
+    Stream<FormField> unreadFigures(FlowNode step) {
         Set<String> read = own.names();
-        return isOfRequester(step)
-                && isCorrection(step.getId())
-                && !ModelFiles.formRef(step).equals(startForm)
-                && own.all().stream().anyMatch(it -> it.kind() == Kind.NUMBER)
-                && nested(fields(step))
-                        .anyMatch(it -> isFigure(it)
-                                && !read.contains(it.path())
-                                && !edits(step).containsKey(it.path()));
+        return nested(fields(step))
+                .filter(it -> isFigure(it) && !ModelFiles.formRef(step).equals(startForm))
+                .filter(it -> !read.contains(it.path()) && !edits(step).containsKey(it.path()));
+    }
+
+    /** Whether a condition reads a number. */
+    boolean hasLimit() {
+        return own.all().stream().anyMatch(it -> it.kind() == Kind.NUMBER);
     }
 
     /** Whether somebody other than the requester enters a figure here that a limit reads. */

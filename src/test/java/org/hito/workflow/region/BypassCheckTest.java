@@ -168,6 +168,52 @@ class BypassCheckTest {
         assertThat(bypasses(request)).extracting(ModelFault::key).containsExactly("bypass-new-figure");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"Quote", "Boss"})
+    void aPriceUnderANewKeyIsReportedWhileTheLimitReadsTheAmount(String step) {
+        request.task("Quote", "secretary", step.equals("Quote") ? PRICE : READ_ONLY_AMOUNT)
+                .review("Boss", "director", step.equals("Boss") ? PRICE : READ_ONLY_AMOUNT)
+                .gateway("Limit")
+                .vote("Vote")
+                .flows("Start > Quote", "Quote > Boss", "Boss? > Limit : boss == 'APPROVE'", "Boss? > No")
+                .flows("Limit > Yes", "Limit > Vote : amount > 5", "Vote? > Yes : councilApproved", "Vote? > No");
+
+        assertThat(bypasses(request)).singleElement().satisfies(it -> {
+            assertThat(it.element()).isEqualTo(step);
+            assertThat(it.message(Locale.ENGLISH)).contains("The figure “Precio” is first asked for here");
+        });
+    }
+
+    @Test
+    void aPriceThatIsFirstEnteredAfterTheLastReviewIsReported() {
+        request.review("Boss", "director")
+                .task("Pay", "secretary", PRICE)
+                .flows("Start > Boss", "Boss? > No", "Boss? > Pay : boss == 'APPROVE'", "Pay > Yes");
+
+        assertThat(bypasses(request))
+                .extracting(ModelFault::element, ModelFault::key)
+                .containsExactly(tuple("Pay", "bypass-late-figure"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"amount > 50, bypass-gap 50", "amount >= 50, ''"})
+    void anAmountBetweenTwoLimitsIsReported(String upper, String expected) {
+        request.gateway("Limit")
+                .review("Boss", "director")
+                .vote("Vote")
+                .flows(
+                        "Start > Limit",
+                        "Limit > Boss : amount > 1 and amount < 50",
+                        "Limit > Vote : " + upper,
+                        "Limit > Yes")
+                .flows("Boss? > Yes : boss == 'APPROVE'", "Boss? > No", "Vote? > Yes : councilApproved", "Vote? > No");
+
+        assertThat(bypasses(request).stream()
+                        .map(it -> it.key() + " " + it.arguments().get(0))
+                        .collect(Collectors.joining()))
+                .isEqualTo(expected);
+    }
+
     @Test
     void aCorrectionThatSkipsTheStepWhoseFigureTheLimitReadsIsReported() {
         request.task("Quote", "secretary", PRICE.replace("}", ",'validate':{'required':true}}"))

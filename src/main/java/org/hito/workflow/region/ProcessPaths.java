@@ -1,0 +1,90 @@
+package org.hito.workflow.region;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.workflow.region.FlowIndex.Flow;
+import org.hito.workflow.region.FlowIndex.Node;
+
+/** Finds paths through a process, and turns one into a notice that the diagram can highlight. */
+final class ProcessPaths {
+
+    private final String file;
+    private final FlowIndex index;
+    private final CustomVariables variables;
+
+    ProcessPaths(String file, ProcessReviews reviews) {
+        this.file = file;
+        this.index = reviews.index();
+        this.variables = reviews.variables();
+    }
+
+    ModelFault notice(String key, Node passed, String step, List<String> nodes) {
+        List<String> elements = new ArrayList<>(nodes);
+        for (int i = 1; i < nodes.size(); i++) {
+            String next = nodes.get(i);
+            index.exits(index.node(nodes.get(i - 1))).stream()
+                    .filter(it -> it.target().equals(next))
+                    .findFirst()
+                    .ifPresent(it -> elements.add(it.id()));
+        }
+        String names = nodes.stream()
+                .map(index::node)
+                .filter(it -> it.equals(passed) || it.isOutcome() || StandardSteps.waits(it.element()))
+                .map(it -> ElementName.label(it.element()))
+                .collect(Collectors.joining(" → "));
+        return ModelFault.notice(file, step, key, ElementName.label(passed.element()), names)
+                .along(elements);
+    }
+
+    /** The answers that a decision table or the conditions after the node read. */
+    Set<String> reads(Node node) {
+        return Stream.concat(
+                        node.outgoing().stream().flatMap(it -> it.variables().stream()),
+                        variables.ruleTasks().stream()
+                                .filter(it -> it.id().equals(node.id()))
+                                .flatMap(it -> it.inputs().keySet().stream()))
+                .collect(Collectors.toSet());
+    }
+
+    /** The targets of the flows that can be taken with these answers. */
+    static Stream<String> chosen(List<Flow> flows, Map<String, Optional<Object>> answers) {
+        boolean met = flows.stream().anyMatch(it -> holds(it, answers).orElse(false));
+        return flows.stream()
+                .filter(it -> it.isDefault() ? !met : holds(it, answers).orElse(true))
+                .map(Flow::target);
+    }
+
+    /** Empty if the flow has no condition, or one that depends on other answers. */
+    private static Optional<Boolean> holds(Flow flow, Map<String, Optional<Object>> answers) {
+        return flow.condition().isEmpty() || !answers.keySet().containsAll(flow.variables())
+                ? Optional.empty()
+                : Conditions.evaluate(flow.condition(), answers);
+    }
+
+    /** The shortest path to one of the goals that passes no closed node, with both of its ends. */
+    Optional<List<String>> path(String from, Set<String> goals, Predicate<Node> closed) {
+        Set<String> seen = new HashSet<>(Set.of(from));
+        Deque<List<String>> paths = new ArrayDeque<>(List.of(List.of(from)));
+        while (!paths.isEmpty()) {
+            List<String> path = paths.poll();
+            String last = path.get(path.size() - 1);
+            if (goals.contains(last)) {
+                return Optional.of(path);
+            }
+            index.next(last).stream()
+                    .filter(it -> seen.add(it) && !closed.test(index.node(it)))
+                    .forEach(it -> paths.add(
+                            Stream.concat(path.stream(), Stream.of(it)).toList()));
+        }
+        return Optional.empty();
+    }
+}
