@@ -16,6 +16,8 @@ import org.springframework.transaction.annotation.Transactional;
 @Transactional(propagation = Propagation.MANDATORY)
 public class TeamMembership {
 
+    public static final String LEFT = "initiative.team-left";
+
     private final Team team;
     private final InitiativeLocks locks;
     private final AuditLog auditLog;
@@ -41,7 +43,7 @@ public class TeamMembership {
     public void leave(UUID initiative, UUID person, TeamRole role, @Nullable UUID successor) {
         locks.lock(initiative);
         team.change(initiative, person, role, null, clock.instant());
-        record("initiative.team-left", new TeamChanged(initiative, person, role, false, successor));
+        record(LEFT, new TeamChanged(initiative, person, role, false, successor));
     }
 
     private void record(String event, TeamChanged change) {

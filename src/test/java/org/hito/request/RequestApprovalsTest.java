@@ -25,8 +25,11 @@ import org.hito.council.round.Round;
 import org.hito.council.rule.Vote;
 import org.hito.council.session.SessionClient;
 import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.identity.People;
 import org.hito.modelling.editor.GuidedEditor;
 import org.hito.testing.Answer;
+import org.hito.testing.Api;
+import org.hito.testing.As;
 import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
 import org.hito.testing.DrawnRequest;
@@ -37,7 +40,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.test.web.servlet.MockMvc;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -54,6 +59,9 @@ class RequestApprovalsTest extends ReleaseTestBase {
 
     @Autowired
     SessionClient sessions;
+
+    @Autowired
+    ApplicationContext beans;
 
     private Stage stage;
     private UUID director;
@@ -374,6 +382,21 @@ class RequestApprovalsTest extends ReleaseTestBase {
         send(404, director, "/api/tasks/" + first + "/complete", Map.of("data", Map.of("first", "APPROVE")));
         complete(secretary, "four-eyes-first", Map.of("first", "APPROVE"));
         assertThat(read(requester, "/api" + path).path("outcome").asString()).isEqualTo("Yes");
+    }
+
+    @Test
+    void aDirectorDoesNotInheritTheReviewOfSomebodyWhomSheRemoves() {
+        start(requester, "shortcut", LARGE);
+        String username =
+                beans.getBean(People.class).find(secretary).orElseThrow().username();
+
+        new Api(beans.getBean(MockMvc.class), beans.getBean(As.class))
+                .call(204, director, "DELETE /api/initiatives/" + stage.initiative() + "/team/" + username, Map.of());
+        assertThat(task(director, "shortcut-legal")).isEmpty();
+
+        start(requester, "shortcut", LARGE);
+        assertThat(task(director, "shortcut-legal")).isEmpty();
+        assertThat(task(join("SECRETARY"), "shortcut-legal")).isPresent();
     }
 
     @RepeatedTest(5)

@@ -17,7 +17,6 @@ import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.ExclusiveGateway;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
-import org.hito.workflow.region.FlowIndex.Flow;
 import org.hito.workflow.region.FlowIndex.Node;
 
 /**
@@ -43,7 +42,7 @@ final class BypassCheck {
     /** At most one notice for each step. */
     static List<ModelFault> of(String file, ProcessReviews reviews) {
         BypassCheck check = new BypassCheck(file, reviews);
-        DecisionCheck decisions = new DecisionCheck(file, reviews);
+        IneffectiveDecisions decisions = new IneffectiveDecisions(file, reviews);
         return Stream.concat(
                         reviews.steps().stream()
                                 .flatMap(it -> check
@@ -66,20 +65,23 @@ final class BypassCheck {
                 .map(it -> ModelFault.notice(file, step.getId(), it).along(List.of(step.getId())));
     }
 
-    /** A price under a key of its own opens no limit. If it is entered after the last approval, nobody sees it either. */
+    /** A price under a key of its own does not open the limits that read another. If it is entered after the last approval, nobody sees it either. */
     private Optional<ModelFault> newFigure(FlowNode step) {
         String id = step.getId();
-        return reviews.unreadFigures(step).findFirst().flatMap(figure -> {
-            if (reviews.hasLimit()) {
-                return Optional.of(ModelFault.notice(file, id, "bypass-new-figure", figure.label())
-                        .along(List.of(id)));
-            }
-            return passedBefore(id)
-                    .filter(it -> isApproval(it) && !reviews.isReview(id))
-                    .findFirst()
-                    .flatMap(passed ->
-                            escape(id, this::isApproval).map(it -> paths.notice("bypass-late-figure", passed, id, it)));
-        });
+        return reviews.newFigures(step)
+                .filter(figure -> index.nodes().stream()
+                        .map(paths::reads)
+                        .anyMatch(it -> !it.contains(figure.path()) && !Collections.disjoint(it, reviews.limited())))
+                .findFirst()
+                .map(figure -> ModelFault.notice(file, id, "bypass-new-figure", figure.label())
+                        .along(List.of(id)))
+                .or(() -> passedBefore(id)
+                        .filter(it -> isApproval(it)
+                                && !reviews.isReview(id)
+                                && reviews.newFigures(step).findAny().isPresent())
+                        .findFirst()
+                        .flatMap(passed -> escape(id, this::isApproval)
+                                .map(it -> paths.notice("bypass-late-figure", passed, id, it))));
     }
 
     /** A missing answer exceeds no limit. A model whose conditions name {@code null} has provided for it. */
@@ -167,7 +169,7 @@ final class BypassCheck {
         return reviews.isReview(node.id()) || RequestModel.isVote(node.element());
     }
 
-    /** A second task with the same form, a second vote, or a second gateway with the same conditions does as well. */
+    /** A second task with the same form, a second vote, or a second gateway with the same conditions and steps does as well. */
     private boolean isSame(Node node, Node passed) {
         return node.equals(passed)
                 || (!signature(passed).isEmpty() && signature(node).equals(signature(passed)));
@@ -176,7 +178,11 @@ final class BypassCheck {
     private Set<String> signature(Node node) {
         return Stream.concat(
                         Stream.of(StandardSteps.behaviour(node.element())),
-                        node.outgoing().stream().map(Flow::condition))
+                        node.outgoing().stream()
+                                .filter(it -> !it.condition().isEmpty())
+                                .map(it -> it.condition()
+                                        + StandardSteps.behaviour(
+                                                index.node(it.target()).element())))
                 .map(it -> it.replaceAll("\\s", ""))
                 .filter(it -> !it.isEmpty())
                 .collect(Collectors.toSet());

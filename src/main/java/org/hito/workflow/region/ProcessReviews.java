@@ -162,17 +162,24 @@ final class ProcessReviews {
                 .filter(it -> !edits(step).containsKey(it));
     }
 
-    /** The figures that a step of a request asks for under a new key, and that no condition reads. */
-    Stream<FormField> unreadFigures(FlowNode step) {
-        Set<String> read = own.names();
+    /** The figures that a step of a request asks for under a new key. */
+    Stream<FormField> newFigures(FlowNode step) {
         return nested(fields(step))
                 .filter(it -> isFigure(it) && !ModelFiles.formRef(step).equals(startForm))
-                .filter(it -> !read.contains(it.path()) && !edits(step).containsKey(it.path()));
+                .filter(it -> !edits(step).containsKey(it.path()));
     }
 
-    /** Whether a condition reads a number. */
-    boolean hasLimit() {
-        return own.all().stream().anyMatch(it -> it.kind() == Kind.NUMBER);
+    /** The numbers that conditions read. */
+    Set<String> limited() {
+        return own.all().stream()
+                .filter(it -> it.kind() == Kind.NUMBER)
+                .map(Variable::name)
+                .collect(Collectors.toSet());
+    }
+
+    boolean takesDecimals(String key) {
+        return nested(steps.stream().flatMap(this::fields))
+                .anyMatch(it -> it.path().equals(key) && it.validation().decimalDigits() > 0);
     }
 
     /** Whether somebody other than the requester enters a figure here that a limit reads. */

@@ -137,10 +137,15 @@ public class TaskProjection implements TaskWatcher {
      */
     @Transactional
     public void refresh(String taskId) {
-        table.lockOpen(taskId).ifPresent(this::refresh);
+        refresh(taskId, null);
     }
 
-    private void refresh(TaskRow before) {
+    /** The caller has a transaction. */
+    void refresh(String taskId, ReviewerRemovals.@Nullable Removal pending) {
+        table.lockOpen(taskId).ifPresent(it -> refresh(it, pending));
+    }
+
+    private void refresh(TaskRow before, ReviewerRemovals.@Nullable Removal pending) {
         Task task = engineTasks
                 .createTaskQuery()
                 .taskId(before.id())
@@ -152,7 +157,7 @@ public class TaskProjection implements TaskWatcher {
         TaskScope scope = router.scope(before);
         TaskAssignment assignment = assignments.of(task.getProcessDefinitionId(), element, form);
         Set<UUID> excluded = new HashSet<>(
-                router.excluded(task.getProcessDefinitionId(), element, form, before.businessKey(), scope));
+                router.excluded(task.getProcessDefinitionId(), element, form, before.businessKey(), scope, pending));
         if (scope.requester() != null) {
             // Nobody gives a second member's approval of a request.
             excluded.addAll(table.otherMembers(before.id()));

@@ -1,10 +1,12 @@
 package org.hito.workflow.task;
 
+import java.util.UUID;
 import java.util.function.Predicate;
 import org.hito.identity.PeopleRegister;
 import org.hito.identity.PersonAdded;
 import org.hito.initiative.DirectorChanged;
 import org.hito.initiative.TeamChanged;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.scheduling.OnTheHour;
 import org.hito.workflow.assignment.TaskGroups;
 import org.hito.workflow.engine.TaskAssignments;
@@ -18,11 +20,13 @@ class TaskRerouting {
     private final TaskTable table;
     private final TaskAssignments assignments;
     private final TaskProjection projection;
+    private final CurrentUser currentUser;
 
-    TaskRerouting(TaskTable table, TaskAssignments assignments, TaskProjection projection) {
+    TaskRerouting(TaskTable table, TaskAssignments assignments, TaskProjection projection, CurrentUser currentUser) {
         this.table = table;
         this.assignments = assignments;
         this.projection = projection;
+        this.currentUser = currentUser;
     }
 
     @EventListener
@@ -51,7 +55,12 @@ class TaskRerouting {
 
     @EventListener
     void on(TeamChanged change) {
-        refresh(task -> change.initiative().equals(task.initiative()));
+        UUID by = currentUser.get().person();
+        ReviewerRemovals.Removal removal =
+                change.joined() || by == null ? null : new ReviewerRemovals.Removal(change.role(), by);
+        table.routed().stream()
+                .filter(it -> change.initiative().equals(it.initiative()))
+                .forEach(it -> projection.refresh(it.id(), removal));
     }
 
     @EventListener

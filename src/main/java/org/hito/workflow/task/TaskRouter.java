@@ -53,6 +53,7 @@ class TaskRouter {
     private final FormEntries entries;
     private final FormRoles roles;
     private final Reviews reviews;
+    private final ReviewerRemovals removals;
 
     TaskRouter(
             List<TaskScopes> scopes,
@@ -64,7 +65,8 @@ class TaskRouter {
             TaskAssignments assignments,
             FormEntries entries,
             FormRoles roles,
-            Reviews reviews) {
+            Reviews reviews,
+            ReviewerRemovals removals) {
         scopes.forEach(it -> it.processes().forEach(process -> modules.put(process, it)));
         this.ownProcesses = new CustomProcessTaskScopes(scopes);
         this.assignees = assignees;
@@ -76,6 +78,7 @@ class TaskRouter {
         this.entries = entries;
         this.roles = roles;
         this.reviews = reviews;
+        this.removals = removals;
     }
 
     TaskScopes module(String process) {
@@ -97,6 +100,16 @@ class TaskRouter {
 
     /** Those who may not do a step: the writers of a request, and whoever last did a step that must be done by different people. */
     Set<UUID> excluded(String definition, String element, String form, String businessKey, TaskScope scope) {
+        return excluded(definition, element, form, businessKey, scope, null);
+    }
+
+    Set<UUID> excluded(
+            String definition,
+            String element,
+            String form,
+            String businessKey,
+            TaskScope scope,
+            ReviewerRemovals.@Nullable Removal pending) {
         Set<UUID> excluded = new HashSet<>();
         UUID requester = scope.requester();
         if (requester != null && !assignments.of(definition, element, form).isForRequester()) {
@@ -104,6 +117,11 @@ class TaskRouter {
             FormRole role = roles.inDefinition(definition, form);
             if (role.review()) {
                 excluded.addAll(reviews.history(businessKey).excludedFromApproving(form));
+                TaskAssignment assignment = assignments.of(definition, element, form);
+                if (!assignment.includesDirector()) {
+                    excluded.addAll(removals.removers(
+                            Objects.requireNonNull(scope.initiative()), businessKey, assignment.groups(), pending));
+                }
             } else {
                 excluded.addAll(
                         role.ofRequester()

@@ -196,7 +196,7 @@ class BypassCheckTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"amount > 50, bypass-gap 50", "amount >= 50, ''"})
+    @CsvSource({"amount > 50, bypass-gap 50", "amount >= 50, ''", "amount >= 51, bypass-gap 50"})
     void anAmountBetweenTwoLimitsIsReported(String upper, String expected) {
         request.gateway("Limit")
                 .review("Boss", "director")
@@ -212,6 +212,63 @@ class BypassCheckTest {
                         .map(it -> it.key() + " " + it.arguments().get(0))
                         .collect(Collectors.joining()))
                 .isEqualTo(expected);
+    }
+
+    @Test
+    void aLimitOnANewFigureDoesNotHideThatAnotherLimitIgnoresIt() {
+        request.gateway("Limit")
+                .vote("Vote")
+                .task("Quote", "secretary", PRICE.replace("}", ",'validate':{'required':true}}"))
+                .gateway("Large")
+                .review("Legal", "director")
+                .flows(
+                        "Start > Limit",
+                        "Limit > Quote",
+                        "Limit > Vote : amount > 20",
+                        "Vote? > Quote : councilApproved",
+                        "Vote? > No")
+                .flows(
+                        "Quote > Large",
+                        "Large > Yes",
+                        "Large > Legal : price > 100",
+                        "Legal? > Yes : legal == 'APPROVE'",
+                        "Legal? > No");
+
+        assertThat(bypasses(request))
+                .extracting(ModelFault::element, ModelFault::key)
+                .containsExactly(tuple("Quote", "bypass-new-figure"));
+    }
+
+    @Test
+    void aLimitIsNotRepeatedByOneThatLeadsToAnotherApproval() {
+        request.gateway("Limit")
+                .vote("Vote")
+                .review("Boss", "director", AMOUNT)
+                .gateway("Large")
+                .review("Legal", "secretary")
+                .flows(
+                        "Start > Limit",
+                        "Limit > Boss",
+                        "Limit > Vote : amount > 5",
+                        "Vote? > Boss : councilApproved",
+                        "Vote? > No")
+                .flows("Boss? > Large : boss == 'APPROVE'", "Boss? > No", "Large > Yes", "Large > Legal : amount > 5")
+                .flows("Legal? > Yes : legal == 'APPROVE'", "Legal? > No");
+
+        assertThat(bypasses(request))
+                .extracting(ModelFault::element, ModelFault::key)
+                .containsExactly(tuple("Boss", "bypass-limit"));
+    }
+
+    @Test
+    void aVoteThatASecondVoteOverwritesIsReported() {
+        request.vote("First")
+                .vote("Second")
+                .flows("Start > First", "First? > Second", "Second? > Yes : councilApproved", "Second? > No");
+
+        assertThat(bypasses(request))
+                .extracting(ModelFault::element, ModelFault::key)
+                .containsExactly(tuple("First", "bypass-ignored"));
     }
 
     @Test
