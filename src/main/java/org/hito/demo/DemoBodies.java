@@ -100,7 +100,10 @@ class DemoBodies {
         List<Seat> seats = bodies.seats(body);
         UUID id = seats.get(seats.size() - 1).id();
         FirmPost post = seat.post() == null ? null : FirmPost.valueOf(seat.post());
-        runner.run(GiveSeat.class, Target.of(body).with("seat", id), new GiveSeat.Holder(seat.holder(), since, post));
+        runner.run(
+                GiveSeat.class,
+                Target.of(body).with("seat", id),
+                new GiveSeat.Holder(seat.holder(), since, post, null));
     }
 
     private void addSubstitute(String institution, SubstituteStory substitute) {

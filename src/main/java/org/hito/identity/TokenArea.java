@@ -30,7 +30,7 @@ public enum TokenArea {
             "GET /projects",
             "GET /actors",
             "POST /documents",
-            "GET /forms/{form:record-(?:contribution|receipt|spending|payment)|spend-contribution}"),
+            "GET /forms/{form:record-(?:contribution|receipt|spending|payment)|(?:spend|refund|transfer)-contribution}"),
     INDICATORS(
             "GET /indicators/*",
             "/indicators/*/measurements",

@@ -3,6 +3,7 @@ package org.hito.initiative;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -246,6 +247,10 @@ public class InitiativeList {
     /** The first initiatives, by name, of which the current user sees more than the name. */
     public List<Row> first(int rows) {
         return rows(" AND seen.whole AND " + InitiativeAccess.SEES_ANY, query -> query, rows);
+    }
+
+    public List<Row> withIds(Collection<UUID> ids) {
+        return rows(" AND i.id = ANY (:ids)", query -> query.param("ids", ids.toArray(UUID[]::new)), ids.size());
     }
 
     /** The ids of all initiatives of which the current user sees more than the name. */

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -75,20 +76,23 @@ class DailyDigests {
             List<OutboxEvent> occasions,
             Instant now) {
         Locale language = notificationPreference.language();
-        Map<UUID, NotificationContent> news = new LinkedHashMap<>();
+        Map<OutboxEvent, NotificationContent> news = new LinkedHashMap<>();
         occasions.stream()
                 .filter(it -> reader.isPresent() && notificationPreference.of(it.kind()) != Frequency.NEVER)
                 .forEach(it -> MailRenderer.withLocale(language, () -> notificationKinds.content(it))
                         .filter(content -> content.readers().contains(person))
-                        .ifPresent(content -> news.put(it.id(), content)));
+                        .ifPresent(content -> news.put(it, content)));
         UUID mail = UUID.randomUUID();
         if (!news.isEmpty()) {
-            MailRenderer.RenderedMail renderedMail =
-                    mailRenderer.daily(reader.orElseThrow(), language, List.copyOf(news.values()));
+            MailRenderer.RenderedMail renderedMail = mailRenderer.daily(
+                    reader.orElseThrow(),
+                    language,
+                    List.copyOf(news.values()),
+                    Objects.requireNonNull(news.get(notificationKinds.mostUrgent(news.keySet()))));
             mails.add(mail, person, Mail.DAILY, language.getLanguage(), renderedMail, now, now);
         }
         occasions.forEach(it -> {
-            if (news.containsKey(it.id())) {
+            if (news.containsKey(it)) {
                 notifications.mailed(it.id(), person, mail);
             } else {
                 notifications.drop(it.id(), person);

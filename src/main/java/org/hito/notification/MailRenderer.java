@@ -74,24 +74,30 @@ class MailRenderer {
     }
 
     /** Renders an immediate notification mail. */
-    RenderedMail immediate(Addressee reader, Locale language, List<NotificationContent> news) {
+    RenderedMail immediate(
+            Addressee reader, Locale language, List<NotificationContent> news, NotificationContent mostUrgent) {
         return withLocale(language, () -> {
             List<Part> parts = news.stream().map(it -> part(it.to(reader.id()))).toList();
-            String subject =
-                    parts.size() == 1 ? parts.get(0).title : text("notification.several.subject", parts.size());
+            String subject = subject(mostUrgent.to(reader.id()), parts.size());
             String greeting = text("notification.greeting", reader.displayName());
             return render(new Page(subject, greeting, parts, parts.size() > 1), language, calendar(reader, news));
         });
     }
 
     /** Renders the daily mail. */
-    RenderedMail daily(Addressee reader, Locale language, List<NotificationContent> news) {
+    RenderedMail daily(
+            Addressee reader, Locale language, List<NotificationContent> news, NotificationContent mostUrgent) {
         return withLocale(language, () -> {
             List<Part> parts = news.stream().map(it -> part(it.to(reader.id()))).toList();
-            String subject = text("notification.daily.subject", parts.size());
+            String subject = text("notification.daily.subject", subject(mostUrgent.to(reader.id()), parts.size()));
             String greeting = text("notification.daily.lead", reader.displayName());
             return render(new Page(subject, greeting, parts, true), language, calendar(reader, news));
         });
+    }
+
+    private String subject(NotificationContent mostUrgent, int count) {
+        String title = part(mostUrgent).title;
+        return count == 1 ? title : text("notification.several.subject", title, count - 1);
     }
 
     /**

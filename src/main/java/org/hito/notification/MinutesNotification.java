@@ -106,7 +106,7 @@ class MinutesNotification implements NotificationKind {
                 .with(UNTIL, dateFormatter.day(LocalDate.parse(until)));
     }
 
-    private static NotificationContent content(Minutes minutes) {
+    static NotificationContent content(Minutes minutes) {
         boolean draft = minutes.status() == MinutesStatus.DRAFT;
         MinutesText text = minutes.in(LocaleContextHolder.getLocale().getLanguage());
         return NotificationContent.of(

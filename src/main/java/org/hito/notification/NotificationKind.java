@@ -29,6 +29,11 @@ public interface NotificationKind {
      */
     Optional<NotificationContent> news(OutboxEvent outboxEvent);
 
+    /** How urgent the event is, for the subject of a mail with several. What is late has its days. */
+    default long urgency(OutboxEvent outboxEvent) {
+        return 0;
+    }
+
     /** The files for one recipient. They are read when the mail is sent, and are not stored with it. */
     default List<Attachment> attachments(OutboxEvent outboxEvent, UUID recipient) {
         return List.of();

@@ -1,9 +1,15 @@
 package org.hito.notification;
 
+import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.hito.notification.smtp.MailErrorText;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,6 +57,17 @@ class NotificationKinds {
                 .filter(it -> it.name().equals(outboxEvent.kind()))
                 .findFirst()
                 .flatMap(it -> it.news(outboxEvent));
+    }
+
+    /** Among equally urgent ones, the kind that comes first in the preferences wins. */
+    OutboxEvent mostUrgent(Collection<OutboxEvent> events) {
+        Map<String, NotificationKind> byName =
+                kinds.stream().collect(Collectors.toMap(NotificationKind::name, it -> it));
+        Function<OutboxEvent, NotificationKind> kind = it -> Objects.requireNonNull(byName.get(it.kind()));
+        return Collections.min(
+                events,
+                Comparator.<OutboxEvent>comparingLong(it -> -kind.apply(it).urgency(it))
+                        .thenComparingInt(it -> kind.apply(it).order()));
     }
 
     List<Attachment> attachments(List<OutboxEvent> occasions, UUID recipient) {

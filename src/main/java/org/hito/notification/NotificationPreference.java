@@ -12,6 +12,6 @@ record NotificationPreference(Locale language, Map<String, Frequency> chosen) {
     static final NotificationPreference NONE = new NotificationPreference(SPANISH, Map.of());
 
     public Frequency of(String kind) {
-        return chosen.getOrDefault(kind, Frequency.AT_ONCE);
+        return chosen.getOrDefault(kind, kind.equals(OverdueNotification.NAME) ? Frequency.DAILY : Frequency.AT_ONCE);
     }
 }

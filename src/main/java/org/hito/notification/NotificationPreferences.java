@@ -18,7 +18,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Stores each person's choice to receive a kind of notification at once, daily or never. The default is at once. */
+/** Stores each person's choice to receive a kind of notification at once, daily or never. The default is at once, except for overdue records. */
 @Component
 public class NotificationPreferences {
 

@@ -152,7 +152,11 @@ class OutboxProcessor {
                 reader.id(),
                 notified.size() == 1 ? notified.get(0).kind() : Mail.SEVERAL,
                 language.getLanguage(),
-                mailRenderer.immediate(reader, language, List.copyOf(news.values())),
+                mailRenderer.immediate(
+                        reader,
+                        language,
+                        List.copyOf(news.values()),
+                        Objects.requireNonNull(news.get(notificationKinds.mostUrgent(notified)))),
                 notified.get(notified.size() - 1).at(),
                 now);
         notified.forEach(it -> notifications.add(it.id(), reader.id(), mail, now));

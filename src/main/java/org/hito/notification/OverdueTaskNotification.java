@@ -85,6 +85,11 @@ class OverdueTaskNotification implements NotificationKind {
     }
 
     @Override
+    public long urgency(OutboxEvent outboxEvent) {
+        return 1;
+    }
+
+    @Override
     public void remind() {
         Instant now = clock.instant();
         Instant begun = morning.last(now);

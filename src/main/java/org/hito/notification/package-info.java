@@ -23,6 +23,7 @@
             "organisation :: contact",
             "organisation :: enrolment",
             "platform",
+            "workflow :: deadline",
             "workflow :: engine",
             "workflow :: external",
             "workflow :: task",

@@ -18,6 +18,7 @@
             "council :: session",
             "document",
             "finance :: contribution",
+            "finance :: ledger",
             "finance :: totals",
             "form",
             "identity",

@@ -47,6 +47,9 @@ public class ComparedColumnsTest {
             business_network_presence | event organisation
             business_network_rules | words day
             community_logo | content
+            contribution_movement | action transfer_receipt
+            council_tenure | term_ends
+            project_spending | action
             community_setting | value
             operation_action | year axis name deliverable owner starts_on ends_on waits waits_for money indicator
             operation_action | baseline progress status note dropped_on

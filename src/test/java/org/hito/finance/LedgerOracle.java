@@ -39,7 +39,10 @@ public final class LedgerOracle {
         }
     }
 
-    /** @param pledge null for a shared expense */
+    /**
+     * @param pledge null for a shared expense
+     * @param amount negative for a refund
+     */
     public record Entry(Pledge pledge, int project, boolean receipt, LocalDate day, long amount) {
 
         String currency() {
@@ -118,7 +121,13 @@ public final class LedgerOracle {
     }
 
     public long outstanding(Pledge pledge) {
-        return ended.test(pledge.project) ? 0 : Math.max(0, pledge.amount - pledge.writtenOff - received(pledge));
+        return ended.test(pledge.project)
+                ? 0
+                : Math.max(
+                        0,
+                        pledge.amount
+                                - pledge.writtenOff
+                                - sum(it -> it.pledge == pledge && it.receipt && it.amount > 0));
     }
 
     public long balance(Pledge pledge) {
@@ -149,6 +158,7 @@ public final class LedgerOracle {
         int last = pledge.expected().getYear();
         long received = sum(it -> it.pledge == pledge
                 && it.receipt
+                && it.amount > 0
                 && (year == null || Math.min(last, Math.max(first, it.day.getYear())) == year));
         return received + (year == null || year == last ? outstanding(pledge) : 0);
     }

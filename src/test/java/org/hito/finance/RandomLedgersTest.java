@@ -230,10 +230,14 @@ class RandomLedgersTest {
     }
 
     private static String printed(String currency, Map<String, Long> figures) {
-        return REPORTED.stream()
+        List<Long> operating = REPORTED.subList(0, REPORTED.indexOf("overdue")).stream()
                 .filter(figures::containsKey)
-                .map(it -> written(figures.get(it)))
-                .collect(Collectors.joining(" ", currency + " ", " "));
+                .map(figures::get)
+                .toList();
+        // The PDF leaves out a row of zeros.
+        return operating.stream().allMatch(it -> it == 0)
+                ? " "
+                : operating.stream().map(it -> written(it)).collect(Collectors.joining(" ", currency + " ", " "));
     }
 
     /** @param first the column of the currency */
@@ -323,7 +327,8 @@ class RandomLedgersTest {
 
     /** A page may leave out a figure that is zero. */
     private static void assertShown(String html, String currency, Map<String, Long> expected) {
-        String block = html.split("data-currency=\"" + currency + "\"", 2)[1].split("data-currency=", 2)[0];
+        String[] parts = html.split("data-currency=\"" + currency + "\"", 2);
+        String block = parts.length == 1 ? "" : parts[1].split("data-currency=", 2)[0];
         expected.forEach((field, value) -> {
             Matcher shown =
                     Pattern.compile("data-money=\"" + field + "\"[^>]*>([^<]*)").matcher(block);

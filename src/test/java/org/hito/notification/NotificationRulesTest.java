@@ -225,7 +225,8 @@ class NotificationRulesTest {
         rounds.runTimedWork();
         rounds.run();
         assertThat(door.to(daily)).hasSize(1);
-        assertThat(door.to(daily).get(0).subject()).isEqualTo("Resumen diario de Hito: 2 avisos");
+        assertThat(door.to(daily).get(0).subject())
+                .matches("Resumen diario · Votación abierta: M[12] \\(y un aviso más\\)");
         assertThat(door.to(daily).get(0).plain()).contains("* Votación abierta: M1", "* Votación abierta: M2");
         assertThat(door.to(never)).isEmpty();
     }
@@ -251,7 +252,7 @@ class NotificationRulesTest {
         rounds.runTimedWork();
         rounds.run();
         Mail mail = door.to(daily).get(1);
-        assertThat(mail.subject()).isEqualTo("Resumen diario de Hito: un aviso");
+        assertThat(mail.subject()).isEqualTo("Resumen diario · Votación abierta: M2");
         assertThat(mail.plain()).contains("Votación abierta: M2").doesNotContain("Votación abierta: M1");
     }
 

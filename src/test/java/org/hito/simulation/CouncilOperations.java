@@ -197,7 +197,7 @@ final class CouncilOperations {
     private static Object newHolder(Attempt attempt) {
         return attempt.fill("{body/kind}").equals("ADVISORY_COUNCIL")
                 ? Map.of("person", outsider(attempt), "post", "MANAGER")
-                : Map.of("person", outsider(attempt));
+                : Map.of("person", outsider(attempt), "termEnds", attempt.chamber.day(attempt.chamber.between(1, 400)));
     }
 
     /** Somebody who neither works for the chamber nor sits on this body. */

@@ -49,6 +49,16 @@ final class MoneyOperations {
                     .form("record-spending?about={project}")
                     .creates("movement")
                     .weight(4),
+            post(PLEDGE + "/refunds")
+                    .where("contribution", HAS_BALANCE)
+                    .with(MoneyOperations::refund)
+                    .creates("movement")
+                    .weight(2)
+                    .essential(),
+            post(PLEDGE + "/transfers")
+                    .where("contribution", HAS_BALANCE)
+                    .with(it -> it.answers("/forms/transfer-contribution?about={contribution}", refund(it)))
+                    .weight(2),
             post(PLEDGE + "/reschedule")
                     .where("contribution", OUTSTANDING)
                     .with(it -> Map.of("due", it.chamber.day(it.chamber.between(0, 400)), "grounds", it.grounds())),
@@ -97,6 +107,16 @@ final class MoneyOperations {
                     .creates("statement"));
 
     private MoneyOperations() {}
+
+    private static Map<String, ?> refund(Attempt attempt) {
+        return Map.of(
+                "amount",
+                Math.max(1, attempt.subject("contribution").path("balance").asLong() / attempt.chamber.between(1, 4)),
+                "day",
+                attempt.chamber.day(attempt.chamber.chance(70) ? 0 : -attempt.chamber.between(1, 40)),
+                "grounds",
+                attempt.grounds());
+    }
 
     private static Object correction(Attempt attempt, Map<String, ?> data) {
         return Map.of("data", data, "grounds", attempt.grounds());

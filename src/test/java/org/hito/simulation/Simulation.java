@@ -188,6 +188,9 @@ public final class Simulation {
         String person = chamber.pick(chamber.chance(50) ? directors() : Who.everybody(chamber));
         for (int left = chamber.between(1, 6); left > 0 && !isAway(person); left--) {
             JsonNode task = chamber.pick(Tasks.of(chamber, person));
+            if (isEarly(task) && chamber.chance(95)) {
+                continue;
+            }
             run(tasks.attempt(chamber.chance(88) ? Tasks.COMPLETE : chamber.pick(Tasks.OTHER), person, task));
             if (is("/form", "submit-milestone", "plan-year", "report-year", "formulate-project")
                     .test(task)) {
@@ -199,6 +202,12 @@ public final class Simulation {
                 return;
             }
         }
+    }
+
+    /** People seldom report a quarter before it ends. If they did, no year would still be running when the next can be planned. */
+    private boolean isEarly(JsonNode task) {
+        return is("/form", "report-quarter").test(task)
+                && text(task, "/due").compareTo(chamber.today().plusDays(20).toString()) > 0;
     }
 
     private List<String> directors() {

@@ -85,7 +85,7 @@ public class CouncilCommands {
     }
 
     public void giveSeat(UUID seat, UUID holder, LocalDate since, @Nullable FirmPost post) {
-        commands.run(GiveSeat.class, seat(seat), new GiveSeat.Holder(username(holder), since, post));
+        commands.run(GiveSeat.class, seat(seat), new GiveSeat.Holder(username(holder), since, post, null));
     }
 
     public void vacate(UUID seat) {

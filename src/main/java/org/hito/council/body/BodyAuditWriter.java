@@ -3,6 +3,7 @@ package org.hito.council.body;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
@@ -20,6 +21,8 @@ class BodyAuditWriter {
     static final String RETIRED = "council.body-retired";
     static final String REINSTATED = "council.body-reinstated";
     static final String SEAT_RENAMED = "council.seat-renamed";
+    static final String TERM_CHANGED = "council.seat-term-changed";
+    static final String TERM_ENDS = "termEnds";
     static final String SEAT_RETIRED = "council.seat-retired";
     static final String RETIRED_ON = "retiredOn";
     static final String FORMER_NAMES = "formerNames";
@@ -89,12 +92,20 @@ class BodyAuditWriter {
                 .with("firm", seat.firm() == null ? null : seat.firm().toString()));
     }
 
-    void given(Seat seat, UUID holder, LocalDate since, @Nullable FirmPost post) {
+    void given(Seat seat, UUID holder, LocalDate since, @Nullable FirmPost post, @Nullable LocalDate termEnds) {
         auditLog.record(seat(seat, "council.seat-given")
                 .with("holder", holder.toString())
                 .with("since", since.toString())
                 .with("tenure", holder.toString())
-                .with("post", post == null ? null : post.name()));
+                .with("post", post == null ? null : post.name())
+                .with(TERM_ENDS, Objects.toString(termEnds, null)));
+    }
+
+    void termChanged(Seat seat, @Nullable LocalDate termEnds) {
+        auditLog.record(seat(seat, TERM_CHANGED)
+                .with("holder", String.valueOf(seat.holder()))
+                .with("since", String.valueOf(seat.since()))
+                .with(TERM_ENDS, Objects.toString(termEnds, null)));
     }
 
     /** A tenure that ends before it began is cancelled entirely. */

@@ -27,7 +27,7 @@ public class BodyTable {
     private static final String SEATS =
             """
             SELECT s.id, s.body, s.ordinal,
-              CASE WHEN c.seat IS NULL THEN s.position WHEN c.seat = s.id THEN 'CHAIR' ELSE 'MEMBER' END AS position, s.institution, s.sector, s.firm, t.holder, t.since, t.until, t.post,
+              CASE WHEN c.seat IS NULL THEN s.position WHEN c.seat = s.id THEN 'CHAIR' ELSE 'MEMBER' END AS position, s.institution, s.sector, s.firm, t.holder, t.since, t.until, t.term_ends, t.post,
               u.person AS substitute_person, u.since AS substitute_since, u.until AS substitute_until
             FROM (SELECT * FROM council_seat WHERE retired_on IS NULL OR retired_on > :day) s
             LEFT JOIN LATERAL (SELECT seat, until FROM council_chair WHERE body = s.body AND since <= :day AND (until IS NULL OR until >= since)
@@ -259,16 +259,26 @@ public class BodyTable {
                 .single();
     }
 
-    void give(UUID seat, UUID holder, LocalDate since, @Nullable FirmPost post) {
+    void give(UUID seat, UUID holder, LocalDate since, @Nullable FirmPost post, @Nullable LocalDate termEnds) {
         jdbc.sql(
                         """
-                        INSERT INTO council_tenure (seat, holder, since, post) VALUES (?, ?, ?, ?)
-                        ON CONFLICT (seat, since) DO UPDATE SET holder = EXCLUDED.holder, until = NULL, post = EXCLUDED.post
+                        INSERT INTO council_tenure (seat, holder, since, post, term_ends) VALUES (?, ?, ?, ?, ?)
+                        ON CONFLICT (seat, since) DO UPDATE SET holder = EXCLUDED.holder, until = NULL, post = EXCLUDED.post,
+                          term_ends = EXCLUDED.term_ends
                         """)
                 .param(seat)
                 .param(holder)
                 .param(since)
                 .param(post == null ? null : post.name())
+                .param(termEnds)
+                .update();
+    }
+
+    void setTermEnd(Seat seat, @Nullable LocalDate termEnds) {
+        jdbc.sql("UPDATE council_tenure SET term_ends = ? WHERE seat = ? AND since = ?")
+                .param(termEnds)
+                .param(seat.id())
+                .param(seat.since())
                 .update();
     }
 

@@ -40,6 +40,8 @@ import org.springframework.format.annotation.DateTimeFormat;
 public class GiveSeat
         implements InputCommand<SeatContext, GiveSeat.Holder, Body>, Versioned<SeatContext>, InlineEdit<SeatContext> {
 
+    private static final int LONGEST_TERM = 50;
+
     private final SeatLoader seatLoader;
     private final AdviserFirms firms;
     private final BodyTable table;
@@ -71,11 +73,13 @@ public class GiveSeat
     /**
      * @param since the first day of the tenure; today if omitted
      * @param post the holder's position in their firm, required in an advisory council
+     * @param termEnds the end of the term, which only reminds: the holder stays until replaced. For the current holder, it changes only that date
      */
     public record Holder(
             @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String person,
             @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate since,
-            @Nullable FirmPost post) {}
+            @Nullable FirmPost post,
+            @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate termEnds) {}
 
     @Override
     public Permission permission(SeatContext context) {
@@ -101,13 +105,30 @@ public class GiveSeat
 
     @Override
     public Body execute(SeatContext context, Holder input, InputCheck check) {
-        LocalDate since = Objects.requireNonNullElse(input.since(), context.today());
-        give(context, seatLoader.person(input.person()), since, input.post());
+        UUID holder = seatLoader.person(input.person());
+        Seat seat = context.seat();
+        boolean onlyTerm = seat.heldBy(holder)
+                && (input.since() == null
+                        ? input.termEnds() != null
+                        : input.since().equals(seat.since()))
+                && (input.post() == null || input.post() == seat.post());
+        LocalDate since = Objects.requireNonNullElse(onlyTerm ? seat.since() : input.since(), context.today());
+        if (input.termEnds() != null
+                && (input.termEnds().isBefore(since) || input.termEnds().isAfter(since.plusYears(LONGEST_TERM)))) {
+            throw new BadInput("problem.term-ends", LONGEST_TERM);
+        }
+        if (!onlyTerm) {
+            give(context, holder, since, input.post(), input.termEnds());
+        } else if (!Objects.equals(input.termEnds(), seat.termEnds())) {
+            context.body().active().require();
+            table.setTermEnd(seat, input.termEnds());
+            auditLog.termChanged(seat, input.termEnds());
+        }
         return context.body();
     }
 
     /** The caller checks the permission. */
-    void give(SeatContext locked, UUID holder, LocalDate since, @Nullable FirmPost post) {
+    void give(SeatContext locked, UUID holder, LocalDate since, @Nullable FirmPost post, @Nullable LocalDate termEnds) {
         locked.body().active().require();
         UUID seatId = locked.seat().id();
         if (locked.body().kind() == BodyKind.ADVISORY_COUNCIL) {
@@ -125,8 +146,8 @@ public class GiveSeat
         }
         LocalDate lastDay = since.minusDays(1);
         table.end(seatId, lastDay).forEach(it -> auditLog.taken(seat, it, lastDay));
-        table.give(seatId, holder, since, post);
-        auditLog.given(seat, holder, since, post);
+        table.give(seatId, holder, since, post, termEnds);
+        auditLog.given(seat, holder, since, post, termEnds);
         if (!seat.heldBy(holder)) {
             chairs.holderLeft(seat, lastDay);
         }

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param holder null while the seat is vacant
  * @param until the last day of the tenure, or null if it is open-ended
+ * @param termEnds the end of the holder's term, which only reminds, or null
  * @param post the holder's position in their firm, in an advisory council
  * @param firm in an advisory council, the id of the seat's firm when the seat was created
  */
@@ -24,6 +25,7 @@ public record Seat(
         @Nullable UUID holder,
         @Nullable LocalDate since,
         @Nullable LocalDate until,
+        @Nullable LocalDate termEnds,
         @Nullable Substitute substitute,
         @Nullable FirmPost post,
         @Nullable UUID firm) {
@@ -34,7 +36,19 @@ public record Seat(
     static Seat vacant(
             UUID body, int ordinal, Position position, String institution, Sector sector, @Nullable UUID firm) {
         return new Seat(
-                UUID.randomUUID(), body, ordinal, position, institution, sector, null, null, null, null, null, firm);
+                UUID.randomUUID(),
+                body,
+                ordinal,
+                position,
+                institution,
+                sector,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                firm);
     }
 
     /** The firm that this seat was created for, regardless of its current name. */

@@ -75,7 +75,7 @@ public class SeatAdvisers {
             UUID seat = existing.map(Seat::id)
                     .orElseGet(() -> addSeat.add(body, Position.MEMBER, adviser.firm(), Sector.PRIVATE));
             if (adviser.person() != null) {
-                giveSeat.give(seatLoader.locked(seat), adviser.person(), calendar.today(), adviser.post());
+                giveSeat.give(seatLoader.locked(seat), adviser.person(), calendar.today(), adviser.post(), null);
             }
         }
     }

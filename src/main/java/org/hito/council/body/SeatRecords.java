@@ -72,6 +72,7 @@ class SeatRecords implements RecordDeclaration {
                         BodyAuditWriter.RETIRED,
                         BodyAuditWriter.REINSTATED,
                         BodyAuditWriter.SEAT_RENAMED,
+                        BodyAuditWriter.TERM_CHANGED,
                         BodyAuditWriter.SEAT_RETIRED)
                 .retainedAs(DECISIONS)
                 .page("/bodies/{id}")
@@ -156,6 +157,15 @@ class SeatRecords implements RecordDeclaration {
                                 ofBody(
                                         "SELECT t.seat, t.since, t.post, s.body FROM council_tenure t JOIN council_seat s ON s.id = t.seat"))
                         .since("post"),
+                new Comparison(
+                                SEAT,
+                                Set.of(GIVEN, BodyAuditWriter.TERM_CHANGED),
+                                List.of(SEAT, "since"),
+                                List.of(BodyAuditWriter.TERM_ENDS),
+                                Match.COPY,
+                                ofBody(
+                                        "SELECT t.seat, t.since, t.term_ends AS \"termEnds\", s.body FROM council_tenure t JOIN council_seat s ON s.id = t.seat"))
+                        .since(BodyAuditWriter.TERM_ENDS),
                 // the effective date of each version, as it was created
                 new Comparison(
                                 RULE,

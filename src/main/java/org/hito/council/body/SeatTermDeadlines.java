@@ -15,7 +15,8 @@ class SeatTermDeadlines implements DeadlineSource {
     @Override
     public String rows() {
         return """
-                SELECT md5(t.seat::text || t.since::text)::uuid AS id, t.until AS day, s.institution || ' · ' || b.name AS title,
+                SELECT md5(t.seat::text || t.since::text)::uuid AS id, coalesce(t.until, t.term_ends) AS day,
+                  s.institution || ' · ' || b.name AS title,
                   NULL::uuid AS initiative, '/bodies/' || b.id AS path, s.body
                 FROM council_tenure t JOIN council_seat s ON s.id = t.seat JOIN council_body b ON b.id = s.body
                 """;

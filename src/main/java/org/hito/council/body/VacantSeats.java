@@ -44,7 +44,7 @@ class VacantSeats implements SeatsToFill {
         if (vacant().stream().anyMatch(it -> it.id().equals(seat))) {
             SeatContext context = seatLoader.locked(seat);
             give.permission(context).require();
-            give.give(context, person, context.today(), null);
+            give.give(context, person, context.today(), null, null);
         }
     }
 

@@ -51,7 +51,7 @@ public class ReceivedMoneyRule {
                 .filter(it -> it.toldBy().equals(form) && hasMoved(it))
                 .filter(it -> matchingRow(initiative, changed, it).isPresent())
                 .filter(it -> matchingRow(initiative, after, it)
-                        .filter(now -> now.amount().compareTo(it.received().min(it.amount())) >= 0)
+                        .filter(now -> now.amount().compareTo(it.fulfilled().min(it.amount())) >= 0)
                         .isEmpty())
                 .toList();
         return Permission.granted().unless(moved.stream().findFirst(), ReceivedMoneyRule::rejection);
@@ -73,6 +73,6 @@ public class ReceivedMoneyRule {
     }
 
     private static StateConflict rejection(Contribution it) {
-        return new StateConflict("problem.correction-money", it.contributor(), it.received(), it.currency());
+        return new StateConflict("problem.correction-money", it.contributor(), it.fulfilled(), it.currency());
     }
 }

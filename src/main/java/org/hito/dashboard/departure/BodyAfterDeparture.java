@@ -43,6 +43,7 @@ record BodyAfterDeparture(Body body, List<SeatAfterDeparture> seats, Tally befor
                             null,
                             null,
                             null,
+                            null,
                             seat.firm())
                     : seat;
         }

@@ -30,13 +30,19 @@ public class AchievementLoader {
     private final Achievements achievements;
     private final BusinessBaseCoverage coverage;
     private final ReportComments comments;
+    private final PeriodEnd periodEnd;
 
     AchievementLoader(
-            InitiativeList list, Achievements achievements, BusinessBaseCoverage coverage, ReportComments comments) {
+            InitiativeList list,
+            Achievements achievements,
+            BusinessBaseCoverage coverage,
+            ReportComments comments,
+            PeriodEnd periodEnd) {
         this.list = list;
         this.achievements = achievements;
         this.coverage = coverage;
         this.comments = comments;
+        this.periodEnd = periodEnd;
     }
 
     @Transactional(readOnly = true)
@@ -51,7 +57,11 @@ public class AchievementLoader {
     ReportAchievements of(List<InitiativeList.Row> initiatives, ReportPeriod period) {
         List<UUID> ids = initiatives.stream().map(InitiativeList.Row::id).toList();
         Achievements.Breakdown gains = achievements.of(ids, period.from(), period.to());
-        Map<Optional<UUID>, Count> bases = coverage.of(ids).stream()
+        Map<Optional<UUID>, Count> bases = periodEnd
+                .read(period, () -> list.withIds(ids).isEmpty() ? List.<Count>of() : coverage.of(ids))
+                .filter(it -> !it.isEmpty())
+                .orElseGet(() -> coverage.of(ids))
+                .stream()
                 .collect(Collectors.toMap(it -> Optional.ofNullable(it.initiative()), it -> it));
         Map<UUID, ReportComment> commentOf = comments.latest(ids, period.from(), period.to());
         List<Item> items = initiatives.stream()

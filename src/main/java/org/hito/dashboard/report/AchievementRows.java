@@ -43,6 +43,25 @@ public class AchievementRows {
         return headlines(achievements.total(), withBase, items.size());
     }
 
+    /** Leaves out what an initiative does not have, such as a plan. */
+    public List<Headline> headlines(PeriodResults results) {
+        List<Headline> all = new ArrayList<>();
+        if (results.indicators() > 0) {
+            all.add(new Headline(
+                    text.get("report.share", results.indicatorsOnTarget(), results.indicators()),
+                    text.get("report.indicators-on-target")));
+        }
+        if (results.actions() > 0) {
+            all.add(new Headline(
+                    text.get("report.share", results.actionsDone(), results.actions()),
+                    text.get("report.actions-done")));
+        }
+        if (results.projectsDelivered() > 0) {
+            all.add(new Headline(String.valueOf(results.projectsDelivered()), text.get("report.projects-delivered")));
+        }
+        return all;
+    }
+
     /** Only the numbers that are not zero. */
     List<Headline> headlines(Numbers numbers) {
         return headlines(numbers, 1, 1);

@@ -14,6 +14,7 @@ import org.hito.dashboard.status.Health.Money;
 import org.hito.dashboard.status.Level;
 import org.hito.dashboard.timeline.Timeline;
 import org.hito.finance.totals.BudgetLineTotal;
+import org.hito.finance.totals.PeriodCash;
 
 /**
  * The executive summary: the first page of the management report on several initiatives. The Reports page shows it too.
@@ -22,7 +23,11 @@ import org.hito.finance.totals.BudgetLineTotal;
  * @param funds each initiative's money in that year
  */
 public record ExecutiveSummary(
-        List<Timeline.Line> lines, List<PendingDecision> pending, int year, Map<UUID, YearFunds> funds) {
+        List<Timeline.Line> lines,
+        List<PendingDecision> pending,
+        int year,
+        Map<UUID, YearFunds> funds,
+        Map<UUID, PeriodResults> results) {
 
     static final Comparator<Timeline.Line> WORST_FIRST = Comparator.comparing(
                     (Timeline.Line it) -> it.health().overall())
@@ -30,16 +35,13 @@ public record ExecutiveSummary(
             .reversed()
             .thenComparing(it -> it.initiative().name());
 
-    static ExecutiveSummary of(List<ReportChapter> chapters, int year) {
-        return new ExecutiveSummary(
-                chapters.stream().map(ReportChapter::line).toList(),
-                chapters.stream()
-                        .flatMap(it -> it.pending().stream())
-                        .sorted(PendingDecisions.ORDER)
-                        .toList(),
-                year,
-                chapters.stream()
-                        .collect(Collectors.toMap(it -> it.line().initiative().id(), ReportChapter::funds)));
+    public PeriodResults totalResults() {
+        return results.values().stream().reduce(PeriodResults.NONE, PeriodResults::plus);
+    }
+
+    /** The cash of operations and of projects in the year. */
+    public List<PeriodCash> cash() {
+        return PeriodCash.total(lines.stream().flatMap(it -> fundsOf(it).cash().stream()));
     }
 
     /** The number of initiatives at each level, worst first. */

@@ -7,8 +7,10 @@ import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.hito.dashboard.status.Health.Money;
 import org.hito.dashboard.timeline.Timeline;
+import org.hito.finance.totals.PeriodCash;
 import org.springframework.stereotype.Component;
 
 /** The money tables of the executive summary. A reader can check every total from the numbers in its table. */
@@ -17,6 +19,17 @@ public class FundingTables {
 
     private static final List<String> COVERAGE =
             List.of("initiative", "funding.year.budget", "funded", "health.money.gap", "coverage");
+
+    private static final List<String> CASH = List.of(
+            "ledger.funds",
+            "health.money.currency",
+            "health.money.pledged",
+            "health.money.overdue",
+            "statement.column.opening",
+            "health.money.received",
+            "health.money.spent",
+            "statement.column.balance",
+            "funding.cash.unfunded");
 
     private final ReportText text;
 
@@ -50,17 +63,54 @@ public class FundingTables {
                 .withTotal();
     }
 
-    /** The surplus follows the pledges, so that need − pledges + surplus = gap. */
+    /** Operations beside projects. */
+    ReportTable cash(int year, List<PeriodCash> cash) {
+        boolean unfunded = cash.stream().anyMatch(it -> it.unfunded().signum() > 0);
+        List<List<Object>> rows = ReportRows.rows(
+                cash,
+                it -> row(
+                        text.get(it.projects() ? "ledger.funds.PROJECTS" : "ledger.funds.OPERATIONS"),
+                        it.currency(),
+                        it.pledged(),
+                        it.overdue(),
+                        it.opening(),
+                        it.received(),
+                        it.spent(),
+                        it.closing(),
+                        unfunded ? it.unfunded() : null));
+        return text.table(
+                text.get("funding.cash", String.valueOf(year)),
+                CASH,
+                rows,
+                rows.isEmpty() ? "" : text.get("funding.cash.note"));
+    }
+
+    /** Leaves out the currencies whose figures are all zero. */
+    public List<Money> withAmounts(List<Money> all) {
+        return all.stream()
+                .filter(it -> hasOperations(it) || it.projectFunds().signum() != 0)
+                .toList();
+    }
+
+    private static boolean hasOperations(Money money) {
+        return Stream.of(money.needed(), money.pledged(), money.received(), money.spent())
+                .anyMatch(it -> it != null && it.signum() != 0);
+    }
+
+    /** The operating funds. The surplus follows the pledges, so that need − pledges + surplus = gap. */
     ReportTable totals(String title, ReportSection section, List<Money> totals) {
-        List<String> columns = new ArrayList<>(section.columns());
+        // The table of operations and projects has the overdue pledges and the project funds.
+        List<String> columns =
+                new ArrayList<>(section.columns().subList(0, section.columns().indexOf("health.money.overdue")));
         int position = columns.indexOf("health.money.pledged") + 1;
         columns.add(position, "surplus");
-        List<List<Object>> rows = ReportRows.rows(totals, money -> {
-            List<Object> cells = new ArrayList<>(ReportRows.money(money));
-            BigDecimal surplus = surplus(money);
-            cells.add(position, surplus.signum() == 0 ? ReportRows.BLANK : surplus);
-            return cells;
-        });
+        List<List<Object>> rows = ReportRows.rows(
+                totals.stream().filter(FundingTables::hasOperations).toList(), money -> {
+                    List<Object> cells = new ArrayList<>(ReportRows.money(money));
+                    BigDecimal surplus = surplus(money);
+                    cells.add(position, surplus.signum() == 0 ? ReportRows.BLANK : surplus);
+                    return cells;
+                });
         return text.table(title, columns, rows, note(totals));
     }
 

@@ -8,9 +8,8 @@ import java.util.List;
  * @param decisions the days whose decisions are listed
  */
 public record Report(
-        ReportPeriod period, ReportPeriod decisions, List<ReportChapter> chapters, ReportAchievements achievements) {
-
-    ExecutiveSummary summary() {
-        return ExecutiveSummary.of(chapters, period.year());
-    }
-}
+        ReportPeriod period,
+        ReportPeriod decisions,
+        ExecutiveSummary summary,
+        List<ReportChapter> chapters,
+        ReportAchievements achievements) {}

@@ -5,6 +5,7 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import org.hito.dashboard.Achievements;
 import org.hito.operation.commentary.ReportComment;
@@ -21,12 +22,31 @@ public record ReportAchievements(
         LocalDate from, LocalDate to, Numbers total, List<Item> initiatives, boolean fewSellers) {
 
     @Schema(name = "InitiativeAchievements")
-    public record Item(UUID id, String reference, String name, Numbers numbers, @Nullable ReportComment comment) {}
+    public record Item(UUID id, String reference, String name, Numbers numbers, @Nullable ReportComment comment) {
+
+        boolean hasContent() {
+            return comment != null
+                    || numbers.salesWithheld()
+                    || !numbers.sales().isEmpty()
+                    || numbers.jointPurchases().signum() > 0
+                    || numbers.firmsServed() > 0;
+        }
+    }
+
+    /** Leaves out initiatives that add nothing to the total. */
+    ReportAchievements only(Set<UUID> ids) {
+        return new ReportAchievements(
+                from,
+                to,
+                total,
+                initiatives.stream().filter(it -> ids.contains(it.id())).toList(),
+                fewSellers);
+    }
 
     /**
      * @param sales by currency, without those that are withheld from the reader
      * @param jointPurchases in Colombian pesos
-     * @param participants the firms that take part today
+     * @param participants the firms that take part at the end of the period
      * @param baseFirms the size of the business base; zero without an extract of the mercantile register
      * @param baseShare {@code participantsInBase} divided by {@code baseFirms}, from 0 to 1
      */

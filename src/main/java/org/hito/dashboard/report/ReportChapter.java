@@ -1,5 +1,6 @@
 package org.hito.dashboard.report;
 
+import java.time.LocalDate;
 import java.util.List;
 import org.hito.council.decision.Decision;
 import org.hito.dashboard.report.PendingDecisions.PendingDecision;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The management report's data for one initiative, limited to what the reader may see.
  *
+ * @param day the end of the period, as of which everything is shown
  * @param funds its money in the period's calendar year. The line has the cumulative money
  * @param decisions those of the reporting period
  * @param year null if none is running, or if the reader is recused from it
@@ -21,10 +23,12 @@ import org.jspecify.annotations.Nullable;
  */
 public record ReportChapter(
         Timeline.Line line,
+        LocalDate day,
         YearFunds funds,
         List<PendingDecision> pending,
         List<Decision> decisions,
         @Nullable RunningYear year,
+        boolean unapprovedChanges,
         List<RatedIndicator> indicators,
         List<ProjectSummary> projects,
         List<RegisteredParticipant> firms,

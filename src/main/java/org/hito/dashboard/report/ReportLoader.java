@@ -1,30 +1,22 @@
 package org.hito.dashboard.report;
 
-import static java.util.stream.Collectors.groupingBy;
-
+import java.time.LocalTime;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.hito.audit.AuditStream;
-import org.hito.audit.record.KnownDifferences;
-import org.hito.council.decision.Decision;
-import org.hito.council.decision.DecisionRegister;
-import org.hito.dashboard.report.PendingDecisions.PendingDecision;
 import org.hito.dashboard.timeline.Timeline;
 import org.hito.finance.totals.FundingPeriods;
 import org.hito.initiative.InitiativeList;
 import org.hito.operation.year.RunningYear;
-import org.hito.operation.year.RunningYears;
 import org.hito.operation.year.VisibleYears;
-import org.hito.organisation.enrolment.Participation;
+import org.hito.platform.CommunityCalendar;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.project.register.ProjectList;
-import org.hito.project.register.ProjectSummary;
-import org.hito.results.reading.RateIndicators;
 import org.hito.results.reading.RatedIndicator;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -40,124 +32,120 @@ public class ReportLoader {
             Map<UUID, List<RatedIndicator>> indicators,
             boolean complete) {}
 
+    private record Loaded(ExecutiveSummary summary, ReportAchievements achievements, PeriodStates.PeriodState state) {}
+
     private static final int BATCH = 50;
 
     /** The percentage of the progress bar that loading takes. */
     static final int LOADED = 30;
 
     private final Timeline timeline;
-    private final PendingDecisions pending;
-    private final DecisionRegister decisions;
-    private final RunningYears years;
+    private final PeriodStates states;
+    private final ChapterLoader chapters;
     private final VisibleYears visibleYears;
-    private final RateIndicators indicators;
     private final ProjectList projects;
-    private final Participation participation;
     private final ReportProgress progress;
-    private final KnownDifferences differences;
     private final FundingPeriods periods;
     private final AchievementLoader achievements;
+    private final CommunityCalendar calendar;
 
     ReportLoader(
             Timeline timeline,
-            PendingDecisions pending,
-            DecisionRegister decisions,
-            RunningYears years,
+            PeriodStates states,
+            ChapterLoader chapters,
             VisibleYears visibleYears,
-            RateIndicators indicators,
             ProjectList projects,
-            Participation participation,
             ReportProgress progress,
-            KnownDifferences differences,
             FundingPeriods periods,
-            AchievementLoader achievements) {
+            AchievementLoader achievements,
+            CommunityCalendar calendar) {
         this.timeline = timeline;
-        this.pending = pending;
-        this.decisions = decisions;
-        this.years = years;
+        this.states = states;
+        this.chapters = chapters;
         this.visibleYears = visibleYears;
-        this.indicators = indicators;
         this.projects = projects;
-        this.participation = participation;
         this.progress = progress;
-        this.differences = differences;
         this.periods = periods;
         this.achievements = achievements;
+        this.calendar = calendar;
     }
 
     /** Summarises the first initiatives by name, so that a page stays fast with any number of them. */
     @Transactional(readOnly = true)
     public Preview preview(InitiativeList.Filter filter, int limit, ReportPeriod period) {
         PageOf<Timeline.Line> page = timeline.page(filter.forReport(), null, limit, 0);
-        List<Timeline.Line> lines =
-                page.items().stream().sorted(ExecutiveSummary.WORST_FIRST).toList();
+        Loaded loaded = load(page.items(), period);
         return new Preview(
-                new ExecutiveSummary(lines, pending.of(lines), period.year(), funds(lines, period.year())),
-                achievements(lines, period),
-                indicators(lines, period),
-                page.next() == null);
+                loaded.summary(), loaded.achievements(), loaded.state().indicators(), page.next() == null);
     }
 
     @Transactional(readOnly = true)
     public Report of(InitiativeList.Filter filter, ReportPeriod period, ReportPeriod decided) {
-        List<Timeline.Line> lines = PageOf.all(after -> timeline.page(filter.forReport(), after, PageLimit.MAX, 0))
-                .sorted(ExecutiveSummary.WORST_FIRST)
-                .toList();
-        Map<UUID, YearFunds> funds = funds(lines, period.year());
-        List<ReportChapter> chapters = new ArrayList<>();
+        Loaded loaded = load(
+                PageOf.all(after -> timeline.page(filter.forReport(), after, PageLimit.MAX, 0))
+                        .toList(),
+                period);
+        List<Timeline.Line> lines = loaded.summary().lines();
+        List<ReportChapter> all = new ArrayList<>();
         for (int i = 0; i < lines.size(); i += BATCH) {
-            chapters.addAll(chapters(lines.subList(i, Math.min(i + BATCH, lines.size())), funds, period, decided));
-            progress.update(LOADED * chapters.size() / lines.size());
+            all.addAll(chapters.of(
+                    lines.subList(i, Math.min(i + BATCH, lines.size())),
+                    loaded.summary(),
+                    loaded.state(),
+                    period,
+                    decided));
+            progress.update(LOADED * all.size() / lines.size());
         }
-        return new Report(period, decided, chapters, achievements(lines, period));
+        return new Report(period, decided, loaded.summary(), all, loaded.achievements());
     }
 
-    private ReportAchievements achievements(List<Timeline.Line> lines, ReportPeriod period) {
-        return achievements.of(lines.stream().map(Timeline.Line::initiative).toList(), period);
-    }
-
-    private Map<UUID, List<RatedIndicator>> indicators(List<Timeline.Line> lines, ReportPeriod period) {
-        List<UUID> open = lines.stream()
-                .map(Timeline.Line::initiative)
-                .filter(it -> it.status().open())
-                .map(InitiativeList.Row::id)
+    private Loaded load(List<Timeline.Line> today, ReportPeriod period) {
+        PeriodStates.PeriodState state = readable(states.of(today, period));
+        List<Timeline.Line> sorted =
+                state.lines().stream().sorted(ExecutiveSummary.WORST_FIRST).toList();
+        ReportAchievements gains =
+                achievements.of(sorted.stream().map(Timeline.Line::initiative).toList(), period);
+        Set<UUID> gained = gains.initiatives().stream()
+                .filter(ReportAchievements.Item::hasContent)
+                .map(ReportAchievements.Item::id)
+                .collect(Collectors.toSet());
+        List<Timeline.Line> lines = sorted.stream()
+                .filter(it -> !calendar.dayOf(it.initiative().registeredAt()).isAfter(period.to())
+                        || !it.money().isEmpty()
+                        || gained.contains(it.initiative().id())
+                        || state.indicators().containsKey(it.initiative().id()))
                 .toList();
-        return indicators.until(open, period.to());
-    }
-
-    private Map<UUID, YearFunds> funds(List<Timeline.Line> lines, int year) {
-        return periods.of(lines.stream().map(it -> it.initiative().id()).toList(), year).entrySet().stream()
+        List<UUID> ids = PeriodStates.ids(lines);
+        Map<UUID, YearFunds> funds = periods.until(ids, period.year(), period.to()).entrySet().stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, it -> YearFunds.of(it.getValue())));
+        return new Loaded(
+                new ExecutiveSummary(lines, state.pending(), period.year(), funds, results(ids, state, period)),
+                gains.only(Set.copyOf(ids)),
+                state);
     }
 
-    private List<ReportChapter> chapters(
-            List<Timeline.Line> lines, Map<UUID, YearFunds> funds, ReportPeriod period, ReportPeriod decided) {
-        List<UUID> ids = lines.stream().map(it -> it.initiative().id()).toList();
-        Map<UUID, List<PendingDecision>> pendingOf =
-                pending.of(lines).stream().collect(groupingBy(PendingDecision::initiative));
-        Map<UUID, List<Decision>> decisionsOf = decisions.ofEach(ids, decided.from(), decided.to(), Integer.MAX_VALUE);
-        Map<UUID, RunningYear> yearOf = years.in(ids, period.year());
-        Map<UUID, List<RatedIndicator>> indicatorsOf = indicators(lines, period);
-        Map<UUID, List<ProjectSummary>> projectsOf =
-                projects.in(ids).stream().collect(groupingBy(ProjectSummary::initiative));
-        return lines.stream()
-                .map(line -> {
-                    UUID id = line.initiative().id();
-                    return new ReportChapter(
-                            line,
-                            Objects.requireNonNull(funds.get(id)),
-                            pendingOf.getOrDefault(id, List.of()),
-                            decisionsOf.getOrDefault(id, List.of()),
-                            yearOf.containsKey(id) && visibleYears.areReadable(id) ? yearOf.get(id) : null,
-                            indicatorsOf.getOrDefault(id, List.of()),
-                            projectsOf.getOrDefault(id, List.of()),
-                            participation.firms(id),
-                            isChanged(AuditStream.initiative(id)));
-                })
-                .toList();
+    /** Without the plans from which the reader is recused. */
+    private PeriodStates.PeriodState readable(PeriodStates.PeriodState state) {
+        Map<UUID, RunningYear> years = new HashMap<>(state.years());
+        years.keySet().retainAll(visibleYears.readableAmong(years.keySet()));
+        return new PeriodStates.PeriodState(
+                state.lines(), state.pending(), years, state.indicators(), state.recorded());
     }
 
-    private boolean isChanged(AuditStream history) {
-        return differences.isBroken(history) || differences.current().stream().anyMatch(it -> it.concerns(history));
+    private Map<UUID, PeriodResults> results(List<UUID> ids, PeriodStates.PeriodState state, ReportPeriod period) {
+        Map<UUID, Long> delivered = projects
+                .completed(
+                        ids,
+                        calendar.at(period.from(), LocalTime.MIDNIGHT),
+                        calendar.at(period.to().plusDays(1), LocalTime.MIDNIGHT))
+                .stream()
+                .collect(Collectors.groupingBy(it -> it, Collectors.counting()));
+        return ids.stream()
+                .collect(Collectors.toMap(
+                        it -> it,
+                        it -> PeriodResults.of(
+                                state.indicators().getOrDefault(it, List.of()),
+                                state.years().get(it),
+                                delivered.getOrDefault(it, 0L))));
     }
 }

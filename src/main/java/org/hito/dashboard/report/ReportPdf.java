@@ -83,8 +83,7 @@ public class ReportPdf {
         String period = text.get(
                 "report.covers",
                 text.format(report.period().from()),
-                text.format(report.period().to()),
-                text.format(calendar.today()));
+                text.format(report.period().to()));
         return printer.print(
                 sheet(period, parts),
                 page -> progress.update(ReportLoader.LOADED + DRAWING * Math.min(page, count) / Math.max(1, count)));
@@ -120,12 +119,16 @@ public class ReportPdf {
         tables.add(pending(summary));
         tables.add(funding.totals(
                 chapters.title(ReportSection.YEAR_MONEY, report), ReportSection.YEAR_MONEY, summary.yearTotals()));
+        tables.add(funding.cash(summary.year(), summary.cash()));
         tables.add(funding.totals(chapters.title(ReportSection.MONEY, report), ReportSection.MONEY, summary.totals()));
         tables.removeIf(it -> it.rows().isEmpty() && it.note().isEmpty());
         ReportAchievements.Numbers total = report.achievements().total();
         return ReportPdfPart.of(
                 text.get("report.summary"),
-                achievements.totalHeadlines(report.achievements()),
+                Stream.concat(
+                                achievements.headlines(summary.totalResults()).stream(),
+                                achievements.totalHeadlines(report.achievements()).stream())
+                        .toList(),
                 achievements.note(total),
                 tables);
     }

@@ -1,5 +1,6 @@
 package org.hito.dashboard.report;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -93,37 +94,56 @@ class ReportPdfChapters {
                 .filter(it -> !it.isEmpty())
                 .collect(Collectors.joining(" · "));
         boolean created = line.stations().stream().allMatch(it -> it.reached() != null);
-        List<Block> blocks = ORDER.stream()
+        List<Chart> charts = report.chapters().size() > MAX_CHARTED
+                ? List.of()
+                : figures.of(reportChapter.indicators()).stream()
+                        .map(this::chart)
+                        .toList();
+        List<Block> blocks = new ArrayList<>();
+        charts.stream()
+                .limit(1)
+                .forEach(it -> blocks.add(new Block(
+                        text.table(text.get("report.main-indicator"), List.of(), List.of(), ""), List.of(it))));
+        ORDER.stream()
                 .filter(it -> it != ReportSection.MILESTONES || !created)
                 .filter(it ->
                         it != ReportSection.YEAR_MONEY || initiative.status().open())
-                .map(it -> block(report, reportChapter, it))
+                .flatMap(section -> tables(report, reportChapter, section)
+                        .map(it -> new Block(
+                                it,
+                                section == ReportSection.INDICATORS
+                                        ? charts.stream().skip(1).toList()
+                                        : List.of())))
                 .filter(it -> !it.table().rows().isEmpty())
-                .toList();
+                .forEach(blocks::add);
+        PeriodResults results = report.summary().results().getOrDefault(initiative.id(), PeriodResults.NONE);
         return new ReportPdfPart(
                 initiative.name(),
                 text.cell(line.health().overall()),
                 note,
-                achievements.headlines(item.numbers()),
+                Stream.concat(achievements.headlines(results).stream(), achievements.headlines(item.numbers()).stream())
+                        .toList(),
                 item.numbers().salesWithheld() ? achievements.note(item.numbers()) : "",
                 quote(item.comment()),
                 blocks);
     }
 
-    private Block block(Report report, ReportChapter reportChapter, ReportSection section) {
-        boolean charted =
-                section == ReportSection.INDICATORS && report.chapters().size() <= MAX_CHARTED;
-        return new Block(
-                text.table(
-                        title(section, report),
+    private Stream<ReportTable> tables(Report report, ReportChapter chapter, ReportSection section) {
+        String title = title(section, report);
+        return switch (section) {
+            case YEAR_MONEY ->
+                Stream.of(
+                        funding.totals(title, section, chapter.funds().money()),
+                        funding.cash(report.period().year(), chapter.funds().cash()));
+            case MONEY ->
+                Stream.of(funding.totals(title, section, chapter.line().money()));
+            default ->
+                Stream.of(text.table(
+                        title,
                         section.columns(),
-                        content.of(section, reportChapter),
-                        note(section, reportChapter)),
-                charted
-                        ? figures.of(reportChapter.indicators()).stream()
-                                .map(this::chart)
-                                .toList()
-                        : List.of());
+                        content.of(section, chapter),
+                        section == ReportSection.PLAN ? planNote(chapter) : ""));
+        };
     }
 
     private Chart chart(IndicatorChartBuilder.Figure figure) {
@@ -158,7 +178,8 @@ class ReportPdfChapters {
             case BUDGET_LINES -> text.get("report.budget-lines.year", year);
             case INDICATORS ->
                 text.get("report.indicators", text.format(report.period().to()));
-            case STATUS -> text.get("report.status.current");
+            case STATUS ->
+                text.get("report.status.on", text.format(report.period().to()));
             case MONEY -> text.get("report.money.all");
             case DECISIONS ->
                 text.get(
@@ -169,17 +190,16 @@ class ReportPdfChapters {
         };
     }
 
-    private String note(ReportSection section, ReportChapter reportChapter) {
-        RunningYear running = reportChapter.year();
-        if (section == ReportSection.PLAN && running != null) {
-            return text.get(
-                    "report.plan.note",
-                    String.valueOf(running.year().number()),
-                    running.done(),
-                    running.actions().size());
+    private String planNote(ReportChapter chapter) {
+        RunningYear running = chapter.year();
+        if (running == null) {
+            return "";
         }
-        return section == ReportSection.YEAR_MONEY
-                ? funding.note(reportChapter.funds().money())
-                : "";
+        String done = text.get(
+                "report.plan.note",
+                String.valueOf(running.year().number()),
+                running.done(),
+                running.actions().size());
+        return chapter.unapprovedChanges() ? done + " " + text.get("report.plan.unapproved") : done;
     }
 }

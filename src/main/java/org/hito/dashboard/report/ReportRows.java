@@ -1,5 +1,6 @@
 package org.hito.dashboard.report;
 
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -75,8 +76,11 @@ class ReportRows {
                                 calendar.dayOf(it.decidedAt())));
             case STATUS -> rows(line.health().dimensions(), this::rating);
             case MOVED -> rows(line.health().rescheduled(), this::moved);
-            case PLAN -> reportChapter.year() == null ? List.of() : plan(reportChapter.year(), line.health());
-            case INDICATORS -> rows(reportChapter.indicators(), this::indicator);
+            case PLAN ->
+                reportChapter.year() == null
+                        ? List.of()
+                        : plan(reportChapter.year(), line.health(), reportChapter.day());
+            case INDICATORS -> rows(reportChapter.indicators(), it -> indicator(it, reportChapter.day()));
             case PROJECTS -> rows(reportChapter.projects(), it -> project(line, it));
             case FIRMS -> reportChapter.firms().isEmpty() ? List.of() : List.of(firms(reportChapter.firms()));
         };
@@ -165,23 +169,23 @@ class ReportRows {
         return row(text.get("health.dimension." + rating.name()), rating.level(), String.join(" ", reasons));
     }
 
-    private List<List<Object>> plan(RunningYear running, Health health) {
+    private List<List<Object>> plan(RunningYear running, Health health, LocalDate day) {
         return rows(
                 running.actions(),
-                it -> row(it.name(), it.owner(), it.end(), it.progress(), state(running, it, health)));
+                it -> row(it.name(), it.owner(), it.end(), it.progress(), state(running, it, health, day)));
     }
 
-    private String state(RunningYear running, YearAction action, Health health) {
-        String state = text.get("report.action." + running.stateOf(action, calendar.today()));
+    private String state(RunningYear running, YearAction action, Health health, LocalDate day) {
+        String state = text.get("report.action." + running.stateOf(action, day));
         boolean moved = health.rescheduled().stream()
                 .anyMatch(it -> it.url().endsWith(action.id().toString()));
         return moved && !action.done() ? text.get("report.action.moved", state) : state;
     }
 
-    private List<Object> indicator(RatedIndicator read) {
+    private List<Object> indicator(RatedIndicator read, LocalDate day) {
         Baseline baseline = read.indicator().baseline();
         Measurement last = read.last();
-        Target target = read.next(Objects.requireNonNullElseGet(read.endedOn(), calendar::today));
+        Target target = read.next(Objects.requireNonNullElse(read.endedOn(), day));
         return row(
                 IndicatorChartBuilder.title(read),
                 baseline == null ? null : baseline.value(),

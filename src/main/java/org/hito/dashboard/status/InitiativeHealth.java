@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.hito.dashboard.status.Health.Money;
 import org.hito.dashboard.status.Health.Rating;
 import org.hito.dashboard.status.Health.Reason;
@@ -61,8 +62,9 @@ public class InitiativeHealth {
     @Transactional(readOnly = true)
     public Health of(UUID id) {
         Initiative initiative = access.visible(id);
-        return Objects.requireNonNull(compute(List.of(initiative), Map.of(id, access.sight(initiative)))
-                .get(id));
+        return Objects.requireNonNull(
+                compute(loader.load(List.of(initiative)), Map.of(id, access.sight(initiative)), dateFormatter.today())
+                        .get(id));
     }
 
     /**
@@ -71,6 +73,17 @@ public class InitiativeHealth {
      */
     @Transactional(readOnly = true)
     public Map<UUID, Health> of(Collection<UUID> ids) {
+        return of(ids, dateFormatter.today(), it -> it);
+    }
+
+    /** The status at the end of a past day. Tasks, votes and projects count only if this is called in a read as of that day. */
+    @Transactional(readOnly = true)
+    public Map<UUID, Health> of(Collection<UUID> ids, DatedFacts dated) {
+        boolean recorded = dated.day().equals(dateFormatter.today());
+        return of(ids, dated.day(), it -> dated.replaceIn(it, recorded));
+    }
+
+    private Map<UUID, Health> of(Collection<UUID> ids, LocalDate day, UnaryOperator<StatusFacts> adjust) {
         if (ids.isEmpty()) {
             return Map.of();
         }
@@ -79,12 +92,19 @@ public class InitiativeHealth {
         sights.values().removeAll(Set.of(Sight.NAME, Sight.NONE));
         return sights.isEmpty()
                 ? Map.of()
-                : compute(all.stream().filter(it -> sights.containsKey(it.id())).toList(), sights);
+                : compute(
+                        loader
+                                .load(all.stream()
+                                        .filter(it -> sights.containsKey(it.id()))
+                                        .toList())
+                                .stream()
+                                .map(adjust)
+                                .toList(),
+                        sights,
+                        day);
     }
 
-    private Map<UUID, Health> compute(List<Initiative> visible, Map<UUID, Sight> sights) {
-        LocalDate today = dateFormatter.today();
-        List<StatusFacts> facts = loader.load(visible);
+    private Map<UUID, Health> compute(List<StatusFacts> facts, Map<UUID, Sight> sights, LocalDate today) {
         Map<UUID, List<Alert>> alerts =
                 facts.stream().collect(toMap(it -> it.initiative().id(), it -> AlertFinder.find(it, today)));
         Map<UUID, List<StatusLine>> lines = facts.stream()

@@ -3,6 +3,7 @@ package org.hito.dashboard.timeline;
 import static java.util.stream.Collectors.toMap;
 import static java.util.stream.Collectors.toSet;
 
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +59,10 @@ public class Timeline {
 
         public List<Health.Money> money() {
             return health.money();
+        }
+
+        public Line with(Health other) {
+            return new Line(initiative, lateBy, stations, waiting, waits, other, council);
         }
     }
 
@@ -116,6 +121,12 @@ public class Timeline {
         return initiatives
                 .page(filter, after, limit)
                 .with(found -> lines(found.stream().filter(Row::whole).toList(), maxPendingItems));
+    }
+
+    /** Those of these initiatives that the user may see, without their pending items. */
+    @Transactional(readOnly = true)
+    public List<Line> of(Collection<UUID> ids) {
+        return lines(initiatives.withIds(ids).stream().filter(Row::whole).toList(), 0);
     }
 
     private List<Line> lines(List<Row> rows, int maxPendingItems) {

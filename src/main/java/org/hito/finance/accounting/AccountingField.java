@@ -28,7 +28,9 @@ public enum AccountingField {
     INVOICE,
     CONTRACT,
     BUDGET_LINE,
-    CATEGORY;
+    CATEGORY,
+    /** The action of the annual plan that an expense pays for. */
+    ACTION;
 
     ImportField field() {
         return switch (this) {

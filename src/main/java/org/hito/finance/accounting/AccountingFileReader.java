@@ -165,7 +165,11 @@ final class AccountingFileReader {
                 ofExpense.apply(AccountingField.INVOICE),
                 ofExpense.apply(AccountingField.CONTRACT),
                 ofExpense.apply(AccountingField.BUDGET_LINE));
-        return new AccountingRow(line.number(), values, source.contribution() == null ? category(line) : null);
+        return new AccountingRow(
+                line.number(),
+                values,
+                source.contribution() == null ? category(line) : null,
+                ofExpense.apply(AccountingField.ACTION));
     }
 
     private Reading<DateRange> date(Sheet.Line line) {

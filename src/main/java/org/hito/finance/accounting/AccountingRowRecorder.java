@@ -13,6 +13,7 @@ import org.hito.finance.contribution.Contributions;
 import org.hito.finance.contribution.FundedProjectLookup;
 import org.hito.finance.contribution.RecordReceipt;
 import org.hito.finance.contribution.SpendContribution;
+import org.hito.finance.ledger.ExpenseActions;
 import org.hito.finance.ledger.Movement;
 import org.hito.platform.InvalidData;
 import org.hito.platform.PlausibilityWarnings;
@@ -49,18 +50,21 @@ class AccountingRowRecorder {
     private final MessageSource texts;
     private final Savepoints savepoints;
     private final Contributions contributions;
+    private final ExpenseActions actions;
 
     AccountingRowRecorder(
             FormCommands commands,
             FundedProjectLookup projects,
             MessageSource texts,
             Savepoints savepoints,
-            Contributions contributions) {
+            Contributions contributions,
+            ExpenseActions actions) {
         this.commands = commands;
         this.projects = projects;
         this.texts = texts;
         this.savepoints = savepoints;
         this.contributions = contributions;
+        this.actions = actions;
     }
 
     /**
@@ -68,9 +72,9 @@ class AccountingRowRecorder {
      *
      * @param onEntry receives the id of the new entry
      */
-    ReportedRow record(AccountingRow row, Consumer<UUID> onEntry) {
+    ReportedRow record(UUID initiative, AccountingRow row, Consumer<UUID> onEntry) {
         try {
-            onEntry.accept(savepoints.run(() -> submit(row)));
+            onEntry.accept(savepoints.run(() -> submit(initiative, row)));
             return new ReportedRow(
                     row.number(), RowOutcome.NEW, row.values(), null, List.of(), null, PlausibilityWarnings.take());
         } catch (ProblemException rejection) {
@@ -80,7 +84,7 @@ class AccountingRowRecorder {
         }
     }
 
-    private UUID submit(AccountingRow row) {
+    private UUID submit(UUID initiative, AccountingRow row) {
         EntryValues values = row.values();
         ObjectNode data = JsonNodeFactory.instance
                 .objectNode()
@@ -91,6 +95,11 @@ class AccountingRowRecorder {
                 .put("contractNumber", values.contractNumber())
                 .put("budgetLine", values.budgetLine());
         data.removeIf(it -> it.isString() && it.asString().isEmpty());
+        if (!row.action().isEmpty()) {
+            data.put(
+                    ExpenseActions.FIELD,
+                    actions.named(initiative, row.action(), values.day()).toString());
+        }
         String day = values.day().toString();
         ExpenseCategory category = row.category();
         if (category != null) {

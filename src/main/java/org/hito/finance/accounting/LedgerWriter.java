@@ -47,7 +47,8 @@ class LedgerWriter {
         List<ImportItem> items = new ArrayList<>();
 
         for (AccountingRow row : reconciliation.newRows()) {
-            ReportedRow recorded = recorder.record(row, id -> items.add(ImportItem.created(LedgerEntry.TYPE, id)));
+            ReportedRow recorded =
+                    recorder.record(initiative, row, id -> items.add(ImportItem.created(LedgerEntry.TYPE, id)));
             rows.add(recorded);
             onRow.run();
         }

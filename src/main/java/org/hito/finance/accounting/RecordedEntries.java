@@ -36,7 +36,9 @@ class RecordedEntries {
                     .map(Annulment::replacedBy)
                     .ifPresent(it -> replaced.put(it, annulled));
         }
+        // A file has no rows for refunds, so they would always be reported as missing.
         return list(initiative, false).stream()
+                .filter(it -> !it.refund())
                 .map(entry -> {
                     List<EntryValues> earlier = new ArrayList<>();
                     for (LedgerEntry it = replaced.get(entry.id()); it != null; it = replaced.get(it.id())) {

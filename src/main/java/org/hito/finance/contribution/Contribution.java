@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param firstDue the due date before it was first rescheduled, or null
  * @param pledgedOn the date of the pledge; null if its form, or the version that stored it, had no such field
  * @param day that date, or else the day on which the pledge was recorded
+ * @param received less what was refunded
  * @param spent its direct expenses
  * @param ended whether its project or its initiative has ended, so that nothing more is expected
  * @param toldBy the form in which it was entered
@@ -47,6 +48,7 @@ public record Contribution(
         String purpose,
         List<String> evidence,
         BigDecimal received,
+        BigDecimal refunded,
         BigDecimal spent,
         BigDecimal writtenOff,
         ContributionStatus status,
@@ -62,6 +64,7 @@ public record Contribution(
     public Contribution {
         amount = NormalisedNumbers.number(amount);
         received = NormalisedNumbers.number(received);
+        refunded = NormalisedNumbers.number(refunded);
         spent = NormalisedNumbers.number(spent);
         writtenOff = NormalisedNumbers.number(writtenOff);
     }
@@ -72,13 +75,20 @@ public record Contribution(
 
     /** What counts as pledged: without write-offs and what an ended project never got, but with any excess that was received. */
     public BigDecimal pledged() {
-        return project != null && ended ? received : NormalisedNumbers.number(received.add(unreceived()));
+        return project != null && ended
+                ? fulfilled()
+                : NormalisedNumbers.number(fulfilled().add(unreceived()));
+    }
+
+    /** All that was received, before refunds. */
+    public BigDecimal fulfilled() {
+        return NormalisedNumbers.number(received.add(refunded));
     }
 
     /** The part that was neither received nor written off, whether or not it is still expected. */
     public BigDecimal unreceived() {
         return NormalisedNumbers.number(
-                amount.subtract(writtenOff).subtract(received).max(BigDecimal.ZERO));
+                amount.subtract(writtenOff).subtract(fulfilled()).max(BigDecimal.ZERO));
     }
 
     /** The part that is still expected. */

@@ -5,9 +5,11 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.finance.ledger.ExpenseActions;
 import org.hito.finance.ledger.LedgerEntry;
 import org.hito.finance.ledger.Movement;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +25,8 @@ class ContributionAuditWriter {
     static final String WRITTEN_OFF = "actor.contribution-written-off";
     static final String ANNULLED = "actor.contribution-annulled";
     static final String WRITE_OFF_ANNULLED = "actor.contribution-write-off-annulled";
+    static final String REFUNDED = "actor.contribution-refunded";
+    static final String TRANSFER = "transferReceipt";
     static final String MOVEMENT_ANNULLED = "actor.contribution-movement-annulled";
 
     private final AuditLog auditLog;
@@ -53,11 +57,21 @@ class ContributionAuditWriter {
     }
 
     AuditEntry moved(Contribution it, Movement movement) {
-        AuditEntry entry = entry(
-                        movement.kind() == Movement.Kind.RECEIVED
-                                ? "actor.contribution-received"
-                                : "actor.contribution-spent",
-                        it)
+        return moved(
+                movement.kind() == Movement.Kind.RECEIVED ? "actor.contribution-received" : "actor.contribution-spent",
+                it,
+                movement);
+    }
+
+    /** @param transferReceipt null unless the refund is half of a transfer */
+    AuditEntry refunded(Contribution it, Movement refund, @Nullable UUID transferReceipt) {
+        return moved(REFUNDED, it, refund)
+                .with("refunded", refund.amount().negate())
+                .with(TRANSFER, Objects.toString(transferReceipt, null));
+    }
+
+    private static AuditEntry moved(String event, Contribution it, Movement movement) {
+        AuditEntry entry = entry(event, it)
                 .with(
                         "received",
                         movement.kind() == Movement.Kind.RECEIVED
@@ -76,7 +90,8 @@ class ContributionAuditWriter {
                 ? entry
                 : entry.with("contractNumber", movement.contractNumber())
                         .with("invoiceNumber", movement.invoiceNumber())
-                        .with("budgetLine", movement.budgetLine());
+                        .with("budgetLine", movement.budgetLine())
+                        .with(ExpenseActions.AUDITED, Objects.toString(movement.action(), null));
     }
 
     /** A person has corrected or rescheduled the pledge, or written off a part of it. */

@@ -1,12 +1,17 @@
 package org.hito.finance.contribution;
 
 import java.math.BigDecimal;
+import java.time.LocalDate;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.hito.finance.ledger.LedgerEntries;
+import org.hito.finance.ledger.LedgerEntry;
 import org.hito.finance.ledger.SharedExpenses;
 import org.hito.organisation.register.NormalisedNumbers;
 import org.hito.platform.RequestCache;
@@ -36,6 +41,29 @@ public class ContributionBalances {
 
     public Balance of(Contribution contribution) {
         return of(List.of(contribution)).of(contribution);
+    }
+
+    /** The lowest balance from this day on. A larger refund would take money that was spent later. */
+    BigDecimal lowestFrom(Contribution contribution, LocalDate day) {
+        List<LedgerEntry> all = entries.of(
+                List.of(contribution.id()),
+                Stream.ofNullable(contribution.project()).toList());
+        NavigableMap<LocalDate, BigDecimal> changes = new TreeMap<>(Map.of(day, BigDecimal.ZERO));
+        all.stream()
+                .filter(it -> contribution.id().equals(it.contribution()))
+                .forEach(it -> changes.merge(
+                        it.day(), it.receipt() ? it.amount() : it.amount().negate(), BigDecimal::add));
+        SharedExpenses.divide(all).values().stream()
+                .flatMap(List::stream)
+                .filter(it -> it.contribution().equals(contribution.id()))
+                .forEach(it -> changes.merge(it.day(), it.amount().negate(), BigDecimal::add));
+        BigDecimal balance = changes.headMap(day, true).values().stream().reduce(BigDecimal.ZERO, BigDecimal::add);
+        BigDecimal lowest = balance;
+        for (BigDecimal change : changes.tailMap(day, false).values()) {
+            balance = balance.add(change);
+            lowest = lowest.min(balance);
+        }
+        return NormalisedNumbers.number(lowest.max(BigDecimal.ZERO));
     }
 
     /** Needs at most one query. */

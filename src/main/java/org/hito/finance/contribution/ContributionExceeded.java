@@ -6,7 +6,7 @@ import org.hito.platform.ProblemException;
 import org.springframework.http.HttpStatus;
 
 /**
- * Thrown if an expense exceeds what was received of a contribution, or a receipt in kind exceeds the pledge. Reports the
+ * Thrown if an expense or a refund exceeds what was received of a contribution, or a receipt in kind exceeds the pledge. Reports the
  * remaining amount.
  */
 class ContributionExceeded extends ProblemException {
@@ -18,7 +18,11 @@ class ContributionExceeded extends ProblemException {
     private final String currency;
 
     private ContributionExceeded(String type, BigDecimal left, String currency) {
-        super("problem." + type, left, currency);
+        this(type, "problem." + type, left, currency);
+    }
+
+    private ContributionExceeded(String type, String message, BigDecimal left, String currency) {
+        super(message, left, currency);
         this.type = type;
         this.left = left;
         this.currency = currency;
@@ -26,6 +30,10 @@ class ContributionExceeded extends ProblemException {
 
     static ContributionExceeded received(Contribution of) {
         return new ContributionExceeded("beyond-received", of.unspent(), of.currency());
+    }
+
+    static ContributionExceeded refundable(Contribution of, BigDecimal left) {
+        return new ContributionExceeded("beyond-received", "problem.beyond-refundable", left, of.currency());
     }
 
     static ContributionExceeded promised(Contribution of) {

@@ -22,6 +22,7 @@ import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
+import org.hito.finance.ledger.ExpenseActions;
 import org.hito.finance.ledger.LedgerEntry;
 import org.hito.finance.ledger.Movement;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -113,6 +114,7 @@ class ContributionRecords implements RecordDeclaration {
                                 ContributionAuditWriter.WRITTEN_OFF,
                                 ContributionAuditWriter.ANNULLED,
                                 AnnulledPledges.REMOVED,
+                                ContributionAuditWriter.REFUNDED,
                                 ContributionAuditWriter.WRITE_OFF_ANNULLED,
                                 ContributionAuditWriter.MOVEMENT_ANNULLED)
                         .with(contributionEvents())
@@ -176,6 +178,7 @@ class ContributionRecords implements RecordDeclaration {
                 .on("annulled", ContributionAuditWriter.ANNULLED)
                 .on("movement-annulled", ContributionAuditWriter.MOVEMENT_ANNULLED)
                 .on("received", "actor.contribution-received")
+                .on("refunded", ContributionAuditWriter.REFUNDED)
                 .on("expense-recorded", "actor.contribution-spent")
                 .on("withdrawn", "actor.contribution-withdrawn", "actor.contribution-dropped")
                 .visibleToTeam();
@@ -256,6 +259,7 @@ class ContributionRecords implements RecordDeclaration {
                                         "actor.contribution-changed",
                                         "actor.contribution-received",
                                         "actor.contribution-spent",
+                                        ContributionAuditWriter.REFUNDED,
                                         ContributionAuditWriter.MOVEMENT_ANNULLED),
                                 List.of(ID),
                                 List.of("received", "project"),
@@ -284,11 +288,12 @@ class ContributionRecords implements RecordDeclaration {
                                               ORDER BY m.day, m.recorded_at, m.id) AS movements,
                                             jsonb_agg(coalesce(m.recorded_by::text, '') ORDER BY m.day, m.recorded_at, m.id) AS people
                                           FROM contribution_movement m
-                                          WHERE m.contribution = c.id AND NOT m.undone AND m.told_by NOT IN ('%s', '%s')) told
+                                          WHERE m.contribution = c.id AND NOT m.undone AND m.told_by NOT IN ('%s', '%s', '%s')) told
                                         """
                                                 .formatted(
                                                         MovementRecorder.form(Movement.Kind.RECEIVED),
-                                                        MovementRecorder.form(Movement.Kind.SPENT))))
+                                                        MovementRecorder.form(Movement.Kind.SPENT),
+                                                        Refunds.FORM)))
                         .since("contributionSource", "inKind", "receivedAs", "receivedBy"),
                 new Comparison(
                                 ID,
@@ -335,23 +340,49 @@ class ContributionRecords implements RecordDeclaration {
                                         AUTHOR,
                                         "contractNumber",
                                         "invoiceNumber",
-                                        "budgetLine"),
+                                        "budgetLine",
+                                        ExpenseActions.AUDITED),
                                 EACH,
                                 movements(Movement.Kind.SPENT))
-                        .since("payee", "documents", RECORDED, "contractNumber", "invoiceNumber", "budgetLine"));
+                        .since(
+                                "payee",
+                                "documents",
+                                RECORDED,
+                                "contractNumber",
+                                "invoiceNumber",
+                                "budgetLine",
+                                ExpenseActions.AUDITED),
+                new Comparison(
+                        RECEIPT,
+                        Set.of(ContributionAuditWriter.REFUNDED),
+                        List.of(ID),
+                        List.of(
+                                "moved",
+                                "day",
+                                "concept",
+                                "documents",
+                                RECORDED,
+                                AUTHOR,
+                                ContributionAuditWriter.TRANSFER),
+                        EACH,
+                        movements(Movement.Kind.RECEIVED, Refunds.FORM)));
     }
 
     /** Excludes receipts declared in the pledge's own form, which have no audit entry. */
     private Rows movements(Movement.Kind kind) {
+        return movements(kind, MovementRecorder.form(kind));
+    }
+
+    private Rows movements(Movement.Kind kind, String form) {
         return of(
                 """
                 SELECT m.contribution, c.initiative, m.amount AS moved, m.day, m.concept, m.payee, m.recorded_at AS "recordedAt", m.recorded_by AS actor,
                   m.contract_number AS "contractNumber", m.invoice_number AS "invoiceNumber", m.budget_line AS "budgetLine",
-                  to_jsonb(m.evidence)::text AS "documents:json"
+                  to_jsonb(m.evidence)::text AS "documents:json", m.action AS "paidAction", m.transfer_receipt AS "transferReceipt"
                 FROM contribution_movement m JOIN contribution c ON c.id = m.contribution
                 WHERE m.kind = '%s' AND m.told_by = '%s' AND NOT m.undone ORDER BY m.recorded_at, m.id
                 """
-                        .formatted(kind, MovementRecorder.form(kind)));
+                        .formatted(kind, form));
     }
 
     private Rows of(String query) {

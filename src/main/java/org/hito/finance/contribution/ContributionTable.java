@@ -45,6 +45,32 @@ class ContributionTable {
               FROM contribution_entered it) it
             """;
 
+    private static final String UNTIL =
+            """
+            SELECT it.id, it.initiative, it.project, it.organisation, it.contributor, it.contributor_kind, it.source, it.in_kind,
+              it.quantity AS measure_quantity, it.unit AS measure_unit, it.valuation AS measure_valuation, it.amount, it.currency,
+              it.signed, d.due, nullif(it.first_due, d.due) AS first_due, it.valid_from AS "from", it.until, it.pledged_on, d.day,
+              it.purpose, it.evidence, m.received, m.refunded, m.spent, w.written_off, false AS withdrawn, false AS annulled,
+              it.told_by, it.promised_at, ((%s) AT TIME ZONE :zone)::date <= :day IS TRUE AS ended,
+              CASE WHEN m.received + m.refunded >= it.amount - w.written_off THEN 'RECEIVED'
+                WHEN it.signed THEN 'SIGNED' ELSE 'PROMISED' END AS status
+            FROM contribution_now it
+            CROSS JOIN LATERAL (
+              SELECT count(*) AS entries, coalesce(sum(amount) FILTER (WHERE kind = 'RECEIVED'), 0) AS received,
+                coalesce(-sum(amount) FILTER (WHERE amount < 0), 0) AS refunded,
+                coalesce(sum(amount) FILTER (WHERE kind = 'SPENT'), 0) AS spent
+              FROM finance_movement WHERE contribution = it.id AND day <= :day) m
+            CROSS JOIN LATERAL (
+              SELECT coalesce(sum(written_off), 0) AS written_off FROM contribution_write_off WHERE contribution = it.id AND day <= :day) w
+            CROSS JOIN LATERAL (
+              SELECT coalesce(it.pledged_on, (it.promised_at AT TIME ZONE :zone)::date) AS day,
+                coalesce((SELECT due_before FROM contribution_change c
+                  WHERE c.contribution = it.id AND c.kind = 'RESCHEDULED' AND c.day > :day ORDER BY c.number LIMIT 1), it.due) AS due) d
+            WHERE it.initiative = ANY (:initiatives) AND (d.day <= :day OR d.due <= :day OR m.entries > 0)
+              AND (it.withdrawn_at IS NULL OR (it.withdrawn_at AT TIME ZONE :zone)::date > :day)
+            ORDER BY lower(it.contributor COLLATE "es-x-icu"), it.promised_at, it.id
+            """;
+
     /** Null components do not filter. */
     record Filter(
             @Nullable UUID initiative,
@@ -92,6 +118,16 @@ class ContributionTable {
 
     List<Contribution> ofAll(Collection<UUID> initiatives) {
         return active("initiative = ANY (CAST((SELECT ?) AS uuid[]))", (Object) initiatives.toArray(UUID[]::new));
+    }
+
+    /** The contributions as they stood at the end of a day, by the days on which things happened. */
+    List<Contribution> until(Collection<UUID> initiatives, LocalDate day) {
+        return jdbc.sql(UNTIL.formatted(ENDED_AT))
+                .param("initiatives", initiatives.toArray(UUID[]::new))
+                .param("day", day)
+                .param("zone", calendar.zone().getId())
+                .query(ROW)
+                .list();
     }
 
     List<Contribution> all(Collection<UUID> ids) {

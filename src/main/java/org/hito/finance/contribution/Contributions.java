@@ -76,6 +76,11 @@ public class Contributions {
         return table.ofAll(initiatives);
     }
 
+    /** The same as they stood at the end of a past day. */
+    public List<Contribution> until(Collection<UUID> initiatives, LocalDate day) {
+        return table.until(initiatives, day);
+    }
+
     public List<Contribution> ofProject(UUID project) {
         return table.ofProject(project);
     }
@@ -244,6 +249,7 @@ public class Contributions {
                 day,
                 amount,
                 concept,
+                null,
                 null,
                 null,
                 null,

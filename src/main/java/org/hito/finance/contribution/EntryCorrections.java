@@ -48,12 +48,13 @@ class EntryCorrections implements Correctable<LedgerEntry> {
             @Nullable String contractNumber,
             @Nullable String invoiceNumber,
             @Nullable String budgetLine,
+            @Nullable UUID action,
             @Nullable List<String> evidence) {
 
         MovementForm movement() {
             LocalDate date = Objects.requireNonNullElse(day, spentOn);
             return new MovementForm(
-                    date, amount, concept, payee, contractNumber, invoiceNumber, budgetLine, evidence, null);
+                    date, amount, concept, payee, contractNumber, invoiceNumber, budgetLine, action, evidence, null);
         }
     }
 
@@ -76,6 +77,7 @@ class EntryCorrections implements Correctable<LedgerEntry> {
     private final ContributionAuditWriter auditLog;
     private final TeamAccess team;
     private final DirectorMoneyNotifier director;
+    private final RefundCorrections refunds;
 
     EntryCorrections(
             LedgerEntries entries,
@@ -93,7 +95,8 @@ class EntryCorrections implements Correctable<LedgerEntry> {
             Annulments annulments,
             ContributionAuditWriter auditLog,
             TeamAccess team,
-            DirectorMoneyNotifier director) {
+            DirectorMoneyNotifier director,
+            RefundCorrections refunds) {
         this.entries = entries;
         this.titles = titles;
         this.form = form;
@@ -110,6 +113,7 @@ class EntryCorrections implements Correctable<LedgerEntry> {
         this.auditLog = auditLog;
         this.team = team;
         this.director = director;
+        this.refunds = refunds;
     }
 
     @Override
@@ -126,6 +130,7 @@ class EntryCorrections implements Correctable<LedgerEntry> {
     @Override
     public LedgerEntry lock(UUID id) {
         LedgerEntry entry = find(id);
+        refunds.of(entry).ifPresent(refunds::lock);
         projects.lock(entry.project());
         Optional.ofNullable(entry.contribution()).ifPresent(table::locked);
         return find(id);
@@ -158,12 +163,17 @@ class EntryCorrections implements Correctable<LedgerEntry> {
 
     @Override
     public void requireAnnullable(LedgerEntry entry) {
-        limits.check(entry, contributionOf(entry), BigDecimal.ZERO);
+        refunds.of(entry)
+                .ifPresentOrElse(
+                        it -> refunds.requireReducible(it, BigDecimal.ZERO),
+                        () -> limits.check(entry, contributionOf(entry), BigDecimal.ZERO));
     }
 
     @Override
     public TaskForms.PreparedForm form(LedgerEntry entry) {
-        return form.of(entry);
+        return refunds.of(entry)
+                .map(it -> form.ofRefund(it.refund(), entry.id()))
+                .orElseGet(() -> form.of(entry));
     }
 
     @Override
@@ -179,6 +189,10 @@ class EntryCorrections implements Correctable<LedgerEntry> {
 
     /** Does not notify the director. */
     void annulSilently(LedgerEntry entry, String grounds) {
+        refunds.of(entry).ifPresentOrElse(it -> refunds.annul(it, grounds), () -> annulSingle(entry, grounds));
+    }
+
+    private void annulSingle(LedgerEntry entry, String grounds) {
         Contribution contribution = contributionOf(entry);
         limits.check(entry, contribution, BigDecimal.ZERO);
         changes.announce(entry.initiative(), grounds, entry.day());
@@ -186,10 +200,20 @@ class EntryCorrections implements Correctable<LedgerEntry> {
         if (contribution != null) {
             pledges.keepingFirm(contribution);
         }
+        projects.cashChanged(entry.project());
     }
 
     @Override
     public UUID correct(LedgerEntry entry, FormInput input, String grounds) {
+        UUID next = refunds.of(entry)
+                .map(it -> refunds.correct(it, input, grounds))
+                .map(it -> entry.refund() ? it.refund() : Objects.requireNonNull(it.receipt()))
+                .orElseGet(() -> correctSingle(entry, input, grounds));
+        director.changed(entry.initiative(), true, title(entry), entry.page());
+        return next;
+    }
+
+    private UUID correctSingle(LedgerEntry entry, FormInput input, String grounds) {
         Contribution contribution = contributionOf(entry);
         Values values = input.validate(Values.class, answers -> check(entry, contribution, input, answers));
         Set<String> changed = EntryForm.changed(input, input.data());
@@ -201,7 +225,6 @@ class EntryCorrections implements Correctable<LedgerEntry> {
         Movement next = movements.movement(entry.kind(), source, values.movement());
         changes.announce(entry.initiative(), grounds, entry.day(), next.day());
         annul(entry, contribution, grounds, next.id());
-        director.changed(entry.initiative(), true, title(entry), entry.page());
         boolean doubtful = !Collections.disjoint(changed, DOUBTFUL);
         if (contribution == null) {
             Spending expense = Spending.of(source, next, values.purpose(), null);
@@ -217,6 +240,7 @@ class EntryCorrections implements Correctable<LedgerEntry> {
             }
             movements.add(without, next, input.evidence());
         }
+        projects.cashChanged(entry.project());
         return next.id();
     }
 

@@ -1,9 +1,12 @@
 package org.hito.finance.contribution;
 
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.finance.ledger.ExpenseActions;
 import org.hito.finance.ledger.LedgerEntry;
 import org.hito.finance.period.ClosedYearGuard;
 import org.hito.organisation.register.NormalisedNumbers;
@@ -22,10 +25,12 @@ class EntryForm {
 
     private final ObjectProvider<TaskForms> forms;
     private final JsonMapper json;
+    private final ExpenseActions actions;
 
-    EntryForm(ObjectProvider<TaskForms> forms, JsonMapper json) {
+    EntryForm(ObjectProvider<TaskForms> forms, JsonMapper json, ExpenseActions actions) {
         this.forms = forms;
         this.json = json;
+        this.actions = actions;
     }
 
     TaskForms.PreparedForm of(LedgerEntry it) {
@@ -38,11 +43,24 @@ class EntryForm {
                 .put("purpose", it.category())
                 .put("contractNumber", it.contractNumber())
                 .put("invoiceNumber", it.invoiceNumber())
-                .put("budgetLine", it.budgetLine());
+                .put("budgetLine", it.budgetLine())
+                .put(ExpenseActions.FIELD, Objects.toString(it.action(), null));
         it.evidence().forEach(data.putArray("evidence")::add);
         String id = shared ? "record-spending" : MovementRecorder.form(it.kind());
         TaskForms.PreparedForm form =
                 forms.getObject().blank(id, new FormPrefill(data.removeNulls(), Map.of(), it.currency()), it.id());
+        return actions.offer(
+                form.offering(form.schema().without(ClosedYearGuard.GROUNDS)), it.initiative(), it.action());
+    }
+
+    /** The reason of a refund stays as it is, because the correction has its own. */
+    TaskForms.PreparedForm ofRefund(LedgerEntry refund, UUID subject) {
+        ObjectNode data = json.createObjectNode()
+                .put("day", refund.day().toString())
+                .put("amount", refund.amount().negate());
+        refund.evidence().forEach(data.putArray("evidence")::add);
+        TaskForms.PreparedForm form =
+                forms.getObject().blank(Refunds.FORM, new FormPrefill(data, Map.of(), refund.currency()), subject);
         return form.offering(form.schema().without(ClosedYearGuard.GROUNDS));
     }
 

@@ -46,6 +46,10 @@ public class FundedProjectLookup {
         providerFor(project).ifPresent(it -> it.lock(Objects.requireNonNull(project)));
     }
 
+    void cashChanged(@Nullable UUID project) {
+        providerFor(project).ifPresent(it -> it.cashChanged(Objects.requireNonNull(project)));
+    }
+
     Permission mayPledge(@Nullable UUID project) {
         return providerFor(project)
                 .map(it -> it.mayPledge(Objects.requireNonNull(project)))

@@ -59,6 +59,9 @@ public interface FundedProjects {
     /** Refuses an expense above what the gates have released and is not yet spent. */
     void requireReleased(UUID project, BigDecimal amount);
 
+    /** Called after a refund, a correction or an annulment, which can also follow the end of a project. */
+    void cashChanged(UUID project);
+
     /** What the gates have released in total. */
     BigDecimal released(UUID project);
 

@@ -26,6 +26,7 @@ class LedgerRecords implements RecordDeclaration {
 
     private static final String PAGE = "{coalesce('/contributions/' || it.contribution, '/projects/' || it.project)}";
     private static final String PROJECT_NAME = "(SELECT name FROM finance_project p WHERE p.id = it.project)";
+    private static final String ACTION_NAME = "(SELECT name FROM finance_action a WHERE a.id = it.action)";
     private static final String IN_PROJECT_BUDGET =
             "(it.project IS NOT NULL AND it.cash AND it.currency = '" + Spendings.CURRENCY + "' AND it.kind = 'SPENT')";
 
@@ -101,19 +102,23 @@ class LedgerRecords implements RecordDeclaration {
                 .where("it.kind = 'RECEIVED'")
                 .decimal("amount", "it.amount")
                 .text("currency", "it.currency")
-                .flag("cash", "it.cash");
+                .flag("cash", "it.cash")
+                .flag("refund", "it.amount < 0");
     }
 
     private LiveTable expenses() {
         String page = "{CASE WHEN %s THEN '/projects/' || it.project ELSE '/contributions/' || it.contribution END}";
         return withDetails(entries("expenses", page.formatted(IN_PROJECT_BUDGET)))
-                .where("it.kind = 'SPENT'");
+                .where("it.kind = 'SPENT'")
+                .text("planAction", ACTION_NAME);
     }
 
     private LiveTable movements() {
         return withDetails(entries("movements", PAGE))
                 .code("kind", "it.kind", "ledger.kind", Movement.Kind.values())
-                .time("recordedAt", "it.recorded_at");
+                .time("recordedAt", "it.recorded_at")
+                .flag("refund", "it.amount < 0")
+                .text("planAction", ACTION_NAME);
     }
 
     private static LiveTable entries(String name, String page) {

@@ -3,6 +3,7 @@ package org.hito.finance.contribution;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** The form data for recording a receipt or an expense. */
@@ -14,5 +15,6 @@ record MovementForm(
         @Nullable String contractNumber,
         @Nullable String invoiceNumber,
         @Nullable String budgetLine,
+        @Nullable UUID action,
         @Nullable List<String> evidence,
         @Nullable String grounds) {}

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Consumer;
+import org.hito.finance.ledger.ExpenseActions;
 import org.hito.finance.ledger.Movement;
 import org.hito.finance.ledger.Spending;
 import org.hito.finance.ledger.Spendings;
@@ -42,6 +43,7 @@ class MovementRecorder {
     private final CurrentUser currentUser;
     private final CommunityCalendar calendar;
     private final Clock clock;
+    private final ExpenseActions actions;
 
     MovementRecorder(
             Contributions contributions,
@@ -54,7 +56,8 @@ class MovementRecorder {
             ContributionAuditWriter auditLog,
             CurrentUser currentUser,
             CommunityCalendar calendar,
-            Clock clock) {
+            Clock clock,
+            ExpenseActions actions) {
         this.contributions = contributions;
         this.table = table;
         this.spendings = spendings;
@@ -66,6 +69,7 @@ class MovementRecorder {
         this.currentUser = currentUser;
         this.calendar = calendar;
         this.clock = clock;
+        this.actions = actions;
     }
 
     /** Proposes today and this amount. */
@@ -80,7 +84,7 @@ class MovementRecorder {
     }
 
     TaskForms.PreparedForm adjust(TaskForms.PreparedForm form, Contribution contribution) {
-        return changes.adjust(form, contribution.initiative());
+        return actions.offer(changes.adjust(form, contribution.initiative()), contribution.initiative(), null);
     }
 
     /** @param limit throws if the movement exceeds what may be received or spent */
@@ -121,8 +125,29 @@ class MovementRecorder {
                 form.contractNumber(),
                 form.invoiceNumber(),
                 form.budgetLine(),
+                form.action(),
                 Objects.requireNonNullElse(form.evidence(), List.of()),
                 form(kind),
+                currentUser.person(),
+                clock.instant());
+    }
+
+    /** One half of a refund or a transfer. */
+    Movement receipt(UUID id, UUID contribution, String formId, RefundForm form, BigDecimal amount) {
+        return new Movement(
+                id,
+                contribution,
+                Movement.Kind.RECEIVED,
+                form.day(),
+                amount,
+                form.grounds().strip(),
+                null,
+                null,
+                null,
+                null,
+                null,
+                Objects.requireNonNullElse(form.evidence(), List.of()),
+                formId,
                 currentUser.person(),
                 clock.instant());
     }

@@ -7,6 +7,7 @@ import org.hito.annulment.Annulments;
 import org.hito.finance.ledger.LedgerEntry;
 import org.hito.finance.ledger.Movement;
 import org.hito.platform.Rows;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -38,24 +39,30 @@ class MovementTable {
     List<Movement> byForm(UUID contribution) {
         return jdbc.sql(
                         """
-                        SELECT * FROM contribution_movement WHERE contribution = ? AND NOT undone AND told_by NOT IN (?, ?)
+                        SELECT * FROM contribution_movement WHERE contribution = ? AND NOT undone AND told_by NOT IN (?, ?, ?)
                         ORDER BY day, recorded_at, id
                         """)
                 .params(
                         contribution,
                         MovementRecorder.form(Movement.Kind.RECEIVED),
-                        MovementRecorder.form(Movement.Kind.SPENT))
+                        MovementRecorder.form(Movement.Kind.SPENT),
+                        Refunds.FORM)
                 .query(ROW)
                 .list();
     }
 
     void add(Movement it) {
+        add(it, null);
+    }
+
+    /** @param transferReceipt the other half, if it is the refund of a transfer */
+    void add(Movement it, @Nullable UUID transferReceipt) {
         jdbc.sql(
                         """
                         INSERT INTO contribution_movement
                           (id, contribution, kind, day, amount, concept, payee, contract_number, invoice_number, budget_line,
-                           evidence, told_by, recorded_by, recorded_at)
-                        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+                           evidence, told_by, recorded_by, recorded_at, action, transfer_receipt)
+                        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
                         """)
                 .param(it.id())
                 .param(it.contribution())
@@ -71,6 +78,8 @@ class MovementTable {
                 .param(it.toldBy())
                 .param(it.recordedBy())
                 .param(Timestamp.from(it.recordedAt()))
+                .param(it.action())
+                .param(transferReceipt)
                 .update();
     }
 

@@ -133,7 +133,7 @@ public class PhaseContributions {
         contributions.syncWithForm(initiative, null, OF_PHASE_THREE, promises);
         Set<UUID> now = promises.stream().map(PledgeTerms::organisation).collect(Collectors.toSet());
         table.enteredInForm(initiative, null, OF_PHASE_ONE).stream()
-                .filter(it -> now.contains(it.organisation()) && it.received().signum() == 0)
+                .filter(it -> now.contains(it.organisation()) && it.fulfilled().signum() == 0)
                 .forEach(contributions::drop);
     }
 

@@ -6,12 +6,14 @@ import java.sql.Timestamp;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -26,25 +28,26 @@ public class ResourcePlans {
     private final JdbcClient jdbc;
     private final AuditLog auditLog;
     private final Clock clock;
+    private final CommunityCalendar calendar;
 
-    ResourcePlans(JdbcClient jdbc, AuditLog auditLog, Clock clock) {
+    ResourcePlans(JdbcClient jdbc, AuditLog auditLog, Clock clock, CommunityCalendar calendar) {
         this.jdbc = jdbc;
         this.auditLog = auditLog;
         this.clock = clock;
+        this.calendar = calendar;
     }
 
     public Optional<ResourcePlan> of(UUID initiative) {
-        return jdbc.sql("SELECT yearly_budget, currency, years FROM resource_plan WHERE initiative = ?")
-                .param(initiative)
-                .query(ResourcePlan.class)
-                .optional();
+        return Optional.ofNullable(ofAll(List.of(initiative)).get(initiative));
     }
 
     /** By initiative. An initiative without a plan is left out. */
     public Map<UUID, ResourcePlan> ofAll(Collection<UUID> initiatives) {
         Rows<ResourcePlan> plan = Rows.of(ResourcePlan.class);
         return jdbc
-                .sql("SELECT initiative, yearly_budget, currency, years FROM resource_plan WHERE initiative = ANY (?)")
+                .sql(
+                        "SELECT *, extract(year FROM told_at AT TIME ZONE ?)::int AS first_year FROM resource_plan WHERE initiative = ANY (?)")
+                .param(calendar.zone().getId())
                 .param(initiatives.toArray(UUID[]::new))
                 .query((row, n) -> Map.entry(row.getObject("initiative", UUID.class), plan.mapRow(row, n)))
                 .list()

@@ -58,7 +58,9 @@ public class WithdrawContribution implements InputCommand<Contribution, ReasonRe
     public Permission precondition(Contribution contribution) {
         Permission open = contribution
                 .standing(Permission.granted())
-                .unless(contribution.received().signum() > 0, () -> new StateConflict("problem.contribution-received"));
+                .unless(
+                        contribution.fulfilled().signum() > 0,
+                        () -> new StateConflict("problem.contribution-received"));
         return open.isGranted()
                 ? projects.mayWithdraw(contribution)
                         .and(changes.permission(

@@ -25,8 +25,8 @@ public class EntryTitles {
     }
 
     public String of(LedgerEntry it) {
-        Object[] arguments = {amounts.of(it.amount(), it.currency()), dateFormatter.day(it.day()), it.concept()};
-        return messages.getMessage("ledger.entry." + it.kind(), arguments, LocaleContextHolder.getLocale());
+        Object[] arguments = {amounts.of(it.amount().abs(), it.currency()), dateFormatter.day(it.day()), it.concept()};
+        return messages.getMessage("ledger.entry." + it.textKey(), arguments, LocaleContextHolder.getLocale());
     }
 
     /** The entries that prevent a change. */

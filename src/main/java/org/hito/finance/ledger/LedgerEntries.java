@@ -72,6 +72,18 @@ public class LedgerEntries {
 
     private record One(UUID id) {}
 
+    /** The other half of a transfer. */
+    public Optional<LedgerEntry> counterpart(LedgerEntry entry) {
+        return entry.receipt()
+                ? jdbc.sql("SELECT CASE WHEN id = :id THEN transfer_receipt ELSE id END FROM contribution_movement"
+                                + " WHERE transfer_receipt = :id OR (id = :id AND transfer_receipt IS NOT NULL)")
+                        .param("id", entry.id())
+                        .query(UUID.class)
+                        .optional()
+                        .flatMap(this::find)
+                : Optional.empty();
+    }
+
     /** The entries of these contributions and of these projects, newest first. */
     public List<LedgerEntry> of(Collection<UUID> contributions, Collection<UUID> projects) {
         if (contributions.isEmpty() && projects.isEmpty()) {
@@ -86,6 +98,16 @@ public class LedgerEntries {
                 .param(projects.toArray(UUID[]::new))
                 .query(ROW)
                 .list();
+    }
+
+    /** A project's receipts less its expenses, in pesos and without goods. */
+    BigDecimal netCash(UUID project) {
+        return NormalisedNumbers.number(jdbc.sql(
+                        "SELECT coalesce(sum(CASE kind WHEN 'RECEIVED' THEN amount ELSE -amount END), 0) FROM finance_movement"
+                                + " WHERE project = ? AND cash AND currency = ?")
+                .params(project, Spendings.CURRENCY)
+                .query(BigDecimal.class)
+                .single());
     }
 
     /** The expenses of an initiative that have this invoice number, ignoring case, spaces and punctuation. */
@@ -148,7 +170,8 @@ public class LedgerEntries {
     private static String withNames(String rows) {
         return """
                 SELECT m.*, %s AS contributor, (SELECT name FROM initiative_view i WHERE i.id = m.initiative) AS initiative_name,
-                  (SELECT name FROM finance_project p WHERE p.id = m.project) AS project_name
+                  (SELECT name FROM finance_project p WHERE p.id = m.project) AS project_name,
+                  (SELECT name FROM finance_action a WHERE a.id = m.action) AS action_name
                 FROM (%s) m
                 """
                 .formatted(CONTRIBUTOR, rows);

@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  * A receipt or an expense, of operations or of a project.
  *
  * @param contribution null for a project's shared expense, as are {@code organisation} and {@code contributor}
+ * @param amount negative for a refund, which is a receipt
+ * @param action the plan action that an expense pays for, if any
  * @param cash false for a contribution in kind, whose amount is its value
  * @param category what a shared expense was for
  * @param evidence ids of documents of the initiative
@@ -37,6 +39,8 @@ public record LedgerEntry(
         @Nullable String contractNumber,
         @Nullable String invoiceNumber,
         @Nullable String budgetLine,
+        @Nullable UUID action,
+        @Nullable String actionName,
         @Nullable String category,
         List<String> evidence,
         @Nullable UUID recordedBy,
@@ -52,6 +56,15 @@ public record LedgerEntry(
 
     public boolean receipt() {
         return kind == Movement.Kind.RECEIVED;
+    }
+
+    public boolean refund() {
+        return amount.signum() < 0;
+    }
+
+    /** The end of the message keys that name it. */
+    public String textKey() {
+        return refund() ? "REFUND" : kind.name();
     }
 
     /** Whether it is part of a project's cash in pesos. Gates limit those expenses, and those receipts pay the shared ones. */

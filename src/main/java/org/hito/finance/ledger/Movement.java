@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A receipt or an expense of a contribution.
  *
+ * @param amount negative for a refund, which is a receipt
+ * @param action the plan action that an expense pays for, if any
  * @param concept what was received, or what the money was spent on
  * @param payee who was paid, if anybody
  * @param evidence ids of documents of the initiative
@@ -25,10 +27,15 @@ public record Movement(
         @Nullable String contractNumber,
         @Nullable String invoiceNumber,
         @Nullable String budgetLine,
+        @Nullable UUID action,
         List<String> evidence,
         String toldBy,
         @Nullable UUID recordedBy,
         Instant recordedAt) {
+
+    public boolean refund() {
+        return amount.signum() < 0;
+    }
 
     /** The direction of the movement. */
     public enum Kind {

@@ -1,7 +1,6 @@
 package org.hito.finance.ledger;
 
 import java.math.BigDecimal;
-import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import org.hito.audit.AuditEntry;
@@ -47,17 +46,18 @@ public class ProjectExpenses {
         moneyEntryWarnings.checkMovement(
                 initiative, it.project(), Movement.Kind.SPENT, it.amount(), Spendings.CURRENCY);
         moneyEntryWarnings.checkInvoice(initiative, it.payee(), it.invoiceNumber());
-        List<LedgerEntry> cash = entries.of(List.of(), List.of(it.project())).stream()
-                .filter(LedgerEntry::inProjectBudget)
-                .toList();
-        BigDecimal available = cash.stream()
-                .map(entry -> entry.receipt() ? entry.amount() : entry.amount().negate())
-                .reduce(BigDecimal.ZERO, BigDecimal::add)
-                .max(BigDecimal.ZERO);
-        // A project whose receipts are not recorded has no balance to compare with.
-        if (cash.stream().anyMatch(LedgerEntry::receipt) && it.amount().compareTo(available) > 0) {
+        BigDecimal available = cash(it.project()).balance();
+        if (it.amount().compareTo(available) > 0) {
             plausibilityWarnings.raise("ABOVE_PROJECT_CASH", amounts.of(available, Spendings.CURRENCY));
         }
+    }
+
+    /** What a project holds in pesos, and what it has spent beyond that. At most one of them is not zero. */
+    public record Cash(BigDecimal balance, BigDecimal unfunded) {}
+
+    public Cash cash(UUID project) {
+        BigDecimal net = entries.netCash(project);
+        return new Cash(net.max(BigDecimal.ZERO), net.negate().max(BigDecimal.ZERO));
     }
 
     /** @param reference the form and its version */
@@ -71,6 +71,7 @@ public class ProjectExpenses {
                 .with("contractNumber", it.contractNumber())
                 .with("invoiceNumber", it.invoiceNumber())
                 .with("budgetLine", it.budgetLine())
+                .with(ExpenseActions.AUDITED, Objects.toString(it.action(), null))
                 .with("concept", it.concept())
                 .with("spentOn", it.spentOn().toString())
                 .with("documents", it.evidence())

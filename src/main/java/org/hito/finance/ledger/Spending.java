@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * An expense of a project.
  *
  * @param payee null if nobody was paid
+ * @param action the plan action that it pays for, or null
  * @param purpose null for an expense from a contribution, whose form has no such field
  * @param contribution the contribution that paid for it, or null
  * @param evidence ids of documents of its initiative
@@ -26,6 +27,7 @@ public record Spending(
         @Nullable String contractNumber,
         @Nullable String invoiceNumber,
         @Nullable String budgetLine,
+        @Nullable UUID action,
         @Nullable String purpose,
         @Nullable UUID contribution,
         List<String> evidence,
@@ -44,6 +46,7 @@ public record Spending(
                 it.contractNumber(),
                 it.invoiceNumber(),
                 it.budgetLine(),
+                it.action(),
                 purpose,
                 contribution,
                 it.evidence(),

@@ -2,8 +2,12 @@ package org.hito.finance.ledger;
 
 import java.math.BigDecimal;
 import java.sql.Timestamp;
+import java.time.LocalDate;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.hito.platform.Cursor;
 import org.hito.platform.PageOf;
@@ -68,13 +72,26 @@ public class Spendings {
                 .single();
     }
 
+    /** By project, up to and including a day. */
+    public Map<UUID, BigDecimal> totalsUntil(Collection<UUID> projects, LocalDate day) {
+        Map<UUID, BigDecimal> totals = new HashMap<>();
+        jdbc.sql(
+                        "SELECT project, sum(amount) FROM finance_project_expense WHERE project = ANY (?) AND spent_on <= ? GROUP BY project")
+                .param(projects.toArray(UUID[]::new))
+                .param(day)
+                .query(row -> {
+                    totals.put(row.getObject(1, UUID.class), row.getBigDecimal(2));
+                });
+        return totals;
+    }
+
     public void add(Spending spending) {
         jdbc.sql(
                         """
                         INSERT INTO project_spending
                           (id, project, amount, spent_on, concept, payee, contract_number, invoice_number, budget_line,
-                           purpose, contribution, evidence, recorded_by, recorded_at)
-                        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+                           purpose, contribution, evidence, recorded_by, recorded_at, action)
+                        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
                         """)
                 .params(Arrays.asList(
                         spending.id(),
@@ -90,7 +107,8 @@ public class Spendings {
                         spending.contribution(),
                         json.writeValueAsString(spending.evidence()),
                         spending.recordedBy(),
-                        Timestamp.from(spending.recordedAt())))
+                        Timestamp.from(spending.recordedAt()),
+                        spending.action()))
                 .update();
     }
 }

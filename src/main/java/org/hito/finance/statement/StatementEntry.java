@@ -19,7 +19,8 @@ public record StatementEntry(
         @Nullable String contractNumber,
         @Nullable String invoiceNumber,
         @Nullable String budgetLine,
-        List<String> evidence) {
+        List<String> evidence,
+        boolean refund) {
 
     static StatementEntry of(LedgerEntry it) {
         return new StatementEntry(
@@ -31,6 +32,7 @@ public record StatementEntry(
                 it.contractNumber(),
                 it.invoiceNumber(),
                 it.budgetLine(),
-                it.evidence());
+                it.evidence(),
+                it.refund());
     }
 }

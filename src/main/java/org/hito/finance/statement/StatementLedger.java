@@ -97,8 +97,9 @@ public final class StatementLedger {
                 .filter(it -> scope.reaches(it.day()))
                 .map(WriteOff::amount));
         BigDecimal pledged = NormalisedNumbers.number(pledge.amount().subtract(writtenOff));
-        BigDecimal unreceived = NormalisedNumbers.number(
-                pledged.subtract(sum(toDate, LineKind.RECEIPT)).max(BigDecimal.ZERO));
+        BigDecimal unreceived = NormalisedNumbers.number(pledged.subtract(
+                        sum(toDate.stream().filter(it -> !it.entry().refund()).toList(), LineKind.RECEIPT))
+                .max(BigDecimal.ZERO));
         boolean lapsed = pledge.endedOn() != null && scope.reaches(pledge.endedOn());
         return Optional.of(new StatementAccount(
                 pledge.id(),

@@ -56,7 +56,7 @@ public record Funding(
     /** Unlike the coverage of a closed initiative, this leaves out what it never received. */
     private static ContributionSum expected(List<Contribution> all) {
         return all.stream()
-                .map(it -> new ContributionSum(it.received().add(it.outstanding()), it.received(), it.spent()))
+                .map(it -> new ContributionSum(it.fulfilled().add(it.outstanding()), it.received(), it.spent()))
                 .reduce(ContributionSum.ZERO, ContributionSum::plus);
     }
 

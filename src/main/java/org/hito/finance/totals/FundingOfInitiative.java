@@ -29,8 +29,10 @@ public class FundingOfInitiative {
     }
 
     public Funding of(UUID initiative) {
-        List<Contribution> all = summaries.contributions(List.of(initiative)).getOrDefault(initiative, List.of());
-        Funding funding = Funding.of(summaries.plans(List.of(initiative)).get(initiative), all, calendar.today());
+        List<Contribution> all =
+                summaries.contributions(List.of(initiative), calendar.today()).getOrDefault(initiative, List.of());
+        Funding funding = Funding.of(
+                summaries.plans(List.of(initiative), calendar.today()).get(initiative), all, calendar.today());
         return team.readsConfidential(initiatives.get(initiative)) ? funding : funding.totalsOnly();
     }
 }

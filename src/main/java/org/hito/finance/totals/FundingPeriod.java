@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param totals one per currency, starting with that of the budget. The projects' {@code spent} includes their shared
  *     expenses
  * @param years those that have a pledge or an entry
+ * @param cash of operations and of projects, by currency, without those that are all zero
  * @param planned whether the year's budget comes from its approved annual plan, and not from the estimate in phase III
  */
 public record FundingPeriod(
@@ -32,7 +34,8 @@ public record FundingPeriod(
         List<CurrencyTotals> totals,
         List<BudgetLineTotal> budgetLines,
         SortedSet<Integer> years,
-        boolean planned) {
+        boolean planned,
+        List<PeriodCash> cash) {
 
     /**
      * @param need for the period
@@ -47,7 +50,7 @@ public record FundingPeriod(
             LocalDate today,
             BooleanSupplier readsEntries) {
         Map<UUID, List<MovementSum>> receipts = movements.stream()
-                .filter(MovementSum::receipt)
+                .filter(it -> it.receipt() && !it.refund())
                 .collect(Collectors.groupingBy(it -> Objects.requireNonNull(it.contribution())));
         Totals totals = new Totals(year);
         for (Contribution pledge : pledges) {
@@ -62,16 +65,25 @@ public record FundingPeriod(
             }
         }
         movements.forEach(it -> totals.add(it.year(), it.currency(), it.ofProject(), it.sum()));
+        List<CurrencyTotals> all = totals.all(need);
         return new FundingPeriod(
                 year,
-                totals.all(need),
+                all,
                 BudgetLineTotal.of(
                         movements.stream()
                                 .filter(it -> totals.covers(it.year()))
                                 .toList(),
                         readsEntries),
                 totals.years,
-                planned);
+                planned,
+                PeriodCash.of(
+                        year, all, pledges.stream().filter(it -> it.late(today)).toList(), movements));
+    }
+
+    public Optional<PeriodCash> cashOf(String currency, boolean projects) {
+        return cash.stream()
+                .filter(it -> it.currency().equals(currency) && it.projects() == projects)
+                .findFirst();
     }
 
     /** Collects the amounts of the period. A currency of any year has totals, so that they do not come and go. */

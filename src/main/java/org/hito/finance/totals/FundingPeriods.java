@@ -1,6 +1,7 @@
 package org.hito.finance.totals;
 
 import java.math.BigDecimal;
+import java.time.LocalDate;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -63,12 +64,21 @@ public class FundingPeriods {
 
     /** @param year null for all years */
     public Map<UUID, FundingPeriod> of(Collection<UUID> initiatives, @Nullable Integer year) {
+        return until(initiatives, year, calendar.today());
+    }
+
+    /**
+     * The same as they stood at the end of a day, by the days on which things happened.
+     *
+     * @param year null for all years
+     */
+    public Map<UUID, FundingPeriod> until(Collection<UUID> initiatives, @Nullable Integer year, LocalDate day) {
         if (initiatives.isEmpty()) {
             return Map.of();
         }
-        Map<UUID, ResourcePlan> plans = summaries.plans(initiatives);
-        Map<UUID, List<Contribution>> pledges = summaries.contributions(initiatives);
-        Map<UUID, List<MovementSum>> movements = movements(initiatives);
+        Map<UUID, ResourcePlan> plans = summaries.plans(initiatives, day);
+        Map<UUID, List<Contribution>> pledges = summaries.contributions(initiatives, day);
+        Map<UUID, List<MovementSum>> movements = movements(initiatives, day);
         Map<UUID, BigDecimal> approved = year == null ? Map.of() : budgets.of(initiatives, year);
         Set<UUID> inactive = year == null ? Set.of() : inactiveIn(initiatives, year);
         return initiatives.stream()
@@ -80,7 +90,7 @@ public class FundingPeriods {
                                 approved.containsKey(it),
                                 pledges.getOrDefault(it, List.of()),
                                 movements.getOrDefault(it, List.of()),
-                                calendar.today(),
+                                day,
                                 () -> readsEntries(it))));
     }
 
@@ -109,24 +119,27 @@ public class FundingPeriods {
         if (approved != null) {
             return new ResourcePlan(approved, Spendings.CURRENCY, BigDecimal.ONE);
         }
-        return plan == null ? null : new ResourcePlan(plan.yearlyBudget(), plan.currency(), BigDecimal.ONE);
+        return plan == null || !plan.covers(year)
+                ? null
+                : new ResourcePlan(plan.yearlyBudget(), plan.currency(), BigDecimal.ONE);
     }
 
-    private Map<UUID, List<MovementSum>> movements(Collection<UUID> initiatives) {
-        return RequestCache.read(new Key(Set.copyOf(initiatives)), () -> jdbc
+    private Map<UUID, List<MovementSum>> movements(Collection<UUID> initiatives, LocalDate day) {
+        return RequestCache.read(new Key(Set.copyOf(initiatives), day), () -> jdbc
                 .sql(
                         """
-                        SELECT initiative, contribution, project IS NOT NULL AS of_project, kind, extract(year FROM day)::int AS year,
-                          currency, budget_line, sum(amount) AS amount, count(*) AS entries
-                        FROM finance_movement WHERE initiative = ANY (CAST((SELECT ?) AS uuid[]))
-                        GROUP BY 1, 2, 3, 4, 5, 6, 7 ORDER BY budget_line COLLATE "C"
+                        SELECT initiative, contribution, project, kind, extract(year FROM day)::int AS year,
+                          currency, budget_line, cash, amount < 0 AS refund, sum(amount) AS amount, count(*) AS entries
+                        FROM finance_movement WHERE initiative = ANY (CAST((SELECT ?) AS uuid[])) AND (day <= ? OR ?)
+                        GROUP BY 1, 2, 3, 4, 5, 6, 7, 8, 9 ORDER BY budget_line COLLATE "C"
                         """)
                 .param(initiatives.toArray(UUID[]::new))
+                .params(day, !day.isBefore(calendar.today()))
                 .query(Rows.of(MovementSum.class))
                 .list()
                 .stream()
                 .collect(Collectors.groupingBy(MovementSum::initiative)));
     }
 
-    private record Key(Set<UUID> initiatives) {}
+    private record Key(Set<UUID> initiatives, LocalDate day) {}
 }

@@ -3,7 +3,9 @@ package org.hito.finance.totals;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toMap;
 
+import java.time.LocalDate;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,25 +33,35 @@ public class FundingSummaries {
     }
 
     public Map<UUID, FundingSummary> of(Collection<UUID> initiatives) {
-        Map<UUID, ResourcePlan> planOf = plans(initiatives);
-        Map<UUID, List<Contribution>> contributionsOf = contributions(initiatives);
+        return until(initiatives, calendar.today());
+    }
+
+    /** As they stood at the end of a day. */
+    public Map<UUID, FundingSummary> until(Collection<UUID> initiatives, LocalDate day) {
+        Map<UUID, ResourcePlan> planOf = plans(initiatives, day);
+        Map<UUID, List<Contribution>> contributionsOf = contributions(initiatives, day);
         return initiatives.stream()
                 .collect(toMap(
                         it -> it,
-                        it -> FundingSummary.of(
-                                planOf.get(it), contributionsOf.getOrDefault(it, List.of()), calendar.today())));
+                        it -> FundingSummary.of(planOf.get(it), contributionsOf.getOrDefault(it, List.of()), day)));
     }
 
-    Map<UUID, ResourcePlan> plans(Collection<UUID> initiatives) {
-        return RequestCache.read(new Plans(Set.copyOf(initiatives)), () -> plans.ofAll(initiatives));
+    Map<UUID, ResourcePlan> plans(Collection<UUID> initiatives, LocalDate day) {
+        Map<UUID, ResourcePlan> all =
+                new HashMap<>(RequestCache.read(new Plans(Set.copyOf(initiatives)), () -> plans.ofAll(initiatives)));
+        all.values().removeIf(it -> it.beginsAfter(day.getYear()));
+        return all;
     }
 
-    Map<UUID, List<Contribution>> contributions(Collection<UUID> initiatives) {
-        return RequestCache.read(new Pledges(Set.copyOf(initiatives)), () -> contributions.ofAll(initiatives).stream()
-                .collect(groupingBy(Contribution::initiative)));
+    Map<UUID, List<Contribution>> contributions(Collection<UUID> initiatives, LocalDate day) {
+        boolean past = day.isBefore(calendar.today());
+        return RequestCache.read(
+                new Pledges(Set.copyOf(initiatives), day),
+                () -> (past ? contributions.until(initiatives, day) : contributions.ofAll(initiatives))
+                        .stream().collect(groupingBy(Contribution::initiative)));
     }
 
     private record Plans(Set<UUID> initiatives) {}
 
-    private record Pledges(Set<UUID> initiatives) {}
+    private record Pledges(Set<UUID> initiatives, LocalDate day) {}
 }

@@ -12,13 +12,24 @@ import org.jspecify.annotations.Nullable;
 record MovementSum(
         UUID initiative,
         @Nullable UUID contribution,
-        boolean ofProject,
+        @Nullable UUID project,
         Movement.Kind kind,
         int year,
         String currency,
         @Nullable String budgetLine,
+        boolean cash,
+        boolean refund,
         BigDecimal amount,
         int entries) {
+
+    boolean ofProject() {
+        return project != null;
+    }
+
+    /** Positive for receipts. */
+    BigDecimal change() {
+        return receipt() ? amount : amount.negate();
+    }
 
     boolean receipt() {
         return kind == Movement.Kind.RECEIVED;

@@ -17,7 +17,7 @@ public final class PlanCarryOver {
 
     /**
      * The unfinished actions. Dependencies on finished actions are dropped, and those between the remaining ones are kept.
-     * Baselines must be entered again, and each costs the share that is still to do.
+     * Baselines must be entered again, and each costs what remains.
      */
     public static List<YearAction> of(List<YearAction> plan) {
         List<Set<Integer>> awaited = ActionDependencies.of(plan).awaited();

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param baseline the indicator's value before the action, as the plan states it, or null
  * @param progress in per cent
  * @param note the latest progress note, or null
+ * @param spent its expenses in pesos, in the year's own response. It is null elsewhere, and where it would reveal a single expense
  */
 @Schema(name = "Action")
 public record YearAction(
@@ -38,7 +39,8 @@ public record YearAction(
         @Nullable BigDecimal baseline,
         int progress,
         ActionStatus status,
-        @Nullable String note) {
+        @Nullable String note,
+        @Nullable BigDecimal spent) {
 
     static final int WHOLE = 100;
     private static final int DAYS = 366;
@@ -74,6 +76,7 @@ public record YearAction(
                 null,
                 0,
                 ActionStatus.PLANNED,
+                null,
                 null);
     }
 
@@ -93,7 +96,8 @@ public record YearAction(
                 baseline,
                 progress,
                 status,
-                note);
+                note,
+                spent);
     }
 
     /** A copy that depends only on these actions, and not on the previous one in the plan. */
@@ -113,7 +117,8 @@ public record YearAction(
                 baseline,
                 progress,
                 status,
-                note);
+                note,
+                spent);
     }
 
     public YearAction startingFrom(@Nullable BigDecimal value) {
@@ -132,15 +137,33 @@ public record YearAction(
                 value,
                 progress,
                 status,
-                note);
+                note,
+                spent);
     }
 
-    /** A copy that costs the share of its money that is not yet done, in whole pesos. */
+    public YearAction withSpent(@Nullable BigDecimal amount) {
+        return new YearAction(
+                id,
+                name,
+                axis,
+                deliverable,
+                owner,
+                start,
+                end,
+                waits,
+                waitsFor,
+                money,
+                indicator,
+                baseline,
+                progress,
+                status,
+                note,
+                amount);
+    }
+
+    /** A copy that costs what is not yet spent or, if no expense names it, the share that is not yet done. */
     YearAction withRemainingCost() {
-        BigDecimal rest = money == null
-                ? null
-                : money.multiply(BigDecimal.valueOf(WHOLE - progress))
-                        .divide(BigDecimal.valueOf(WHOLE), 0, RoundingMode.HALF_UP);
+        BigDecimal rest = money == null ? null : remaining(money).setScale(0, RoundingMode.HALF_UP);
         return new YearAction(
                 id,
                 name,
@@ -156,7 +179,14 @@ public record YearAction(
                 baseline,
                 progress,
                 status,
-                note);
+                note,
+                spent);
+    }
+
+    private BigDecimal remaining(BigDecimal cost) {
+        return spent == null || spent.signum() == 0
+                ? cost.multiply(BigDecimal.valueOf(WHOLE - progress)).movePointLeft(2)
+                : cost.subtract(spent).max(BigDecimal.ZERO);
     }
 
     /** @param newNote the new note; null keeps the previous one */
@@ -176,7 +206,8 @@ public record YearAction(
                 baseline,
                 percent,
                 ActionStatus.at(percent),
-                newNote == null ? note : newNote);
+                newNote == null ? note : newNote,
+                spent);
     }
 
     /** Moves the start to today if the action has started before its planned date. */
@@ -200,7 +231,8 @@ public record YearAction(
                 baseline,
                 progress,
                 status,
-                note);
+                note,
+                spent);
     }
 
     /** The days of that year before it starts, for the Gantt chart. */

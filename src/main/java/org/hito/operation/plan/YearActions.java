@@ -43,8 +43,9 @@ public class YearActions {
 
     private Map<UUID, List<YearAction>> read(Collection<UUID> years) {
         Map<UUID, List<YearAction>> found = new HashMap<>();
-        jdbc.sql("SELECT *, starts_on AS start, ends_on AS \"end\" FROM operation_action WHERE year = ANY (?)"
-                        + " AND dropped_on IS NULL ORDER BY year, position")
+        jdbc.sql(
+                        "SELECT *, NULL::numeric AS spent, starts_on AS start, ends_on AS \"end\" FROM operation_action WHERE year = ANY (?)"
+                                + " AND dropped_on IS NULL ORDER BY year, position")
                 .param(years.toArray(UUID[]::new))
                 .query((row, n) -> found.computeIfAbsent(row.getObject("year", UUID.class), year -> new ArrayList<>())
                         .add(ROW.mapRow(row, n)))
@@ -61,7 +62,7 @@ public class YearActions {
 
     private List<YearAction> readDropped(UUID year) {
         return jdbc.sql(
-                        "SELECT *, starts_on AS start, ends_on AS \"end\" FROM operation_action WHERE year = ? AND dropped_on IS NOT NULL ORDER BY dropped_on, name")
+                        "SELECT *, NULL::numeric AS spent, starts_on AS start, ends_on AS \"end\" FROM operation_action WHERE year = ? AND dropped_on IS NOT NULL ORDER BY dropped_on, name")
                 .param(year)
                 .query(ROW)
                 .list();
@@ -92,6 +93,12 @@ public class YearActions {
         WHERE a.id = next.id AND a.position <> next.position
         """)
                 .param(year)
+                .update();
+    }
+
+    public void reassign(UUID action, String owner) {
+        jdbc.sql("UPDATE operation_action SET owner = ? WHERE id = ?")
+                .params(owner, action)
                 .update();
     }
 

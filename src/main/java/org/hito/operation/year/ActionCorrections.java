@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.function.Function;
 import org.hito.annulment.DependentRecords;
+import org.hito.finance.ledger.ExpenseActions;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.StateConflict;
 import org.hito.register.Registers;
@@ -28,7 +29,8 @@ class ActionCorrections {
             TeamAccess team,
             ActionAccess access,
             ApprovedPlans plans,
-            PlanEdits edits) {
+            PlanEdits edits,
+            ExpenseActions expenses) {
         Function<StoredRow, OperatingYear> year = row -> years.get(row.id("year"));
         return registers
                 .corrections(PlanActionAudit.AMENDABLE.name())
@@ -58,6 +60,9 @@ class ActionCorrections {
                 .beforeSave((row, columns) -> edits.checkCost(year.apply(row), cost(row.columns()), cost(columns)))
                 .parts("operation_action_link")
                 .keptBy(row -> {
+                    if (expenses.isNamed(row.id())) {
+                        throw new DependentRecords("problem.action-has-expenses", List.of());
+                    }
                     if (plans.of(year.apply(row)).covers(row.id())) {
                         throw new DependentRecords("problem.action-approved", List.of());
                     }

@@ -73,8 +73,8 @@ public class AddAction implements FormCommand<Initiative, YearAction> {
 
     @Override
     public YearAction execute(Initiative initiative, FormInput input) {
-        YearAction action =
-                input.validate(AddActionForm.class, AddAction::endsBeforeStart).action();
+        AddActionForm form = input.validate(AddActionForm.class, AddAction::endsBeforeStart);
+        YearAction action = form.action();
         OperatingYear operatingYear =
                 operatingYearRepository.change(yearOf(initiative, action).id(), OperatingYear::requireUnderWay);
         int position = actions.reportRows(operatingYear.id()).size();
@@ -84,7 +84,8 @@ public class AddAction implements FormCommand<Initiative, YearAction> {
         }
         edits.checkCost(operatingYear, BigDecimal.ZERO, PlanComparison.cost(action));
         actions.add(operatingYear.id(), position, action);
-        auditLog.record(PlanActionAudit.added(operatingYear, "operation.action-added", action)
+        auditLog.record(PlanActionAudit.added(operatingYear, PlanActionAudit.ADDED, action)
+                .with("grounds", form.grounds())
                 .with("owner", action.owner())
                 .with("date", action.end().toString())
                 .with("data", input.data())

@@ -16,7 +16,8 @@ record AddActionForm(
         LocalDate end,
         @Nullable BigDecimal money,
         @Nullable String indicator,
-        @Nullable BigDecimal baseline) {
+        @Nullable BigDecimal baseline,
+        @Nullable String grounds) {
 
     YearAction action() {
         return YearAction.planned(axis, name, deliverable, owner, start, end, false, money, indicator)

@@ -104,15 +104,15 @@ class ApprovedPlans {
                 pending);
     }
 
-    /** The changes, each with the last reason that the audit log has for its cost or for dropping it. */
+    /** The changes, each with the last reason that the audit log has for adding it, for its cost or for dropping it. */
     List<PlanChange> explained(OperatingYear year, PlanState state) {
         if (state.comparison().changes().isEmpty()) {
             return List.of();
         }
         Map<String, String> reasons = new HashMap<>();
-        logged(year, PlanActionAudit.DROPPED, PlanActionAudit.AMENDABLE.corrected())
-                .filter(it -> it.containsKey("grounds")
-                        && (it.get(PlanActionAudit.COST) instanceof Map || it.get(PlanActionAudit.DROPPED_ON) != null))
+        logged(year, PlanActionAudit.ADDED, PlanActionAudit.DROPPED, PlanActionAudit.AMENDABLE.corrected())
+                .filter(it -> it.get("grounds") instanceof String grounds && !grounds.isBlank())
+                .filter(it -> it.containsKey(PlanActionAudit.COST) || it.get(PlanActionAudit.DROPPED_ON) != null)
                 .forEach(it -> reasons.putIfAbsent(
                         String.valueOf(it.get(PlanActionAudit.ID)), String.valueOf(it.get("grounds"))));
         return state.comparison().changes().stream()

@@ -8,6 +8,7 @@ import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.command.ReasonRequest;
 import org.hito.command.Redirect;
+import org.hito.finance.ledger.ExpenseActions;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.plan.YearActions;
 import org.hito.platform.CommunityCalendar;
@@ -32,6 +33,7 @@ public class DropAction implements InputCommand<PlannedAction, ReasonRequest, No
     private final PlanEdits edits;
     private final CommunityCalendar calendar;
     private final AuditLog auditLog;
+    private final ExpenseActions expenses;
 
     DropAction(
             ApprovedPlans plans,
@@ -40,7 +42,8 @@ public class DropAction implements InputCommand<PlannedAction, ReasonRequest, No
             YearActions actions,
             PlanEdits edits,
             CommunityCalendar calendar,
-            AuditLog auditLog) {
+            AuditLog auditLog,
+            ExpenseActions expenses) {
         this.plans = plans;
         this.access = access;
         this.years = years;
@@ -48,6 +51,7 @@ public class DropAction implements InputCommand<PlannedAction, ReasonRequest, No
         this.edits = edits;
         this.calendar = calendar;
         this.auditLog = auditLog;
+        this.expenses = expenses;
     }
 
     @Override
@@ -71,9 +75,10 @@ public class DropAction implements InputCommand<PlannedAction, ReasonRequest, No
         return None.NONE;
     }
 
-    /** Whether it can be annulled instead, because no council has received it. */
+    /** Whether it can be annulled instead, because no council has received it and no expense names it. */
     public boolean canBeAnnulled(PlannedAction subject) {
-        return !plans.of(subject.year()).covers(subject.action().id());
+        return !plans.of(subject.year()).covers(subject.action().id())
+                && !expenses.isNamed(subject.action().id());
     }
 
     @Override

@@ -30,12 +30,15 @@ class PlanActionAudit {
 
     static final String KIND = "plan-action";
     static final String PLANNED = "operation.action-planned";
+    static final String ADDED = "operation.action-added";
     static final String REMOVED = "operation.action-removed";
     static final String REPORTED = "operation.action-reported";
     static final String CARRIED_OVER = "operation.action-carried-over";
 
     static final String DROPPED = "operation.action-dropped";
     static final String RELEASED = "operation.action-released";
+    static final String HANDED_OVER = "operation.action-handed-over";
+    static final String OWNER = "actionOwner";
     static final String ID = "planAction";
     static final String COST = "actionCost";
     static final String DROPPED_ON = "actionDroppedOn";
@@ -48,7 +51,8 @@ class PlanActionAudit {
             CARRIED_OVER,
             DROPPED,
             RELEASED,
-            "operation.action-added",
+            HANDED_OVER,
+            ADDED,
             "operation.action-moved",
             "operation.action-told",
             "operation.action-told-by-owner");
@@ -60,7 +64,7 @@ class PlanActionAudit {
             new Field("actionName", "name", YearAction::name),
             new Field("actionAxis", "axis", it -> it.axis().name()),
             new Field("actionDeliverable", "deliverable", YearAction::deliverable),
-            new Field("actionOwner", "owner", YearAction::owner),
+            new Field(OWNER, "owner", YearAction::owner),
             new Field("actionStart", "starts_on", it -> it.start().toString()),
             new Field("actionEnd", "ends_on", it -> it.end().toString()),
             new Field("actionWaits", "waits", YearAction::waits),

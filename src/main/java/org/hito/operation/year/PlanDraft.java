@@ -34,6 +34,7 @@ public class PlanDraft {
     private final People people;
     private final YearSubmissionTexts text;
     private final WorkingDays calendar;
+    private final ActionSpending spending;
 
     PlanDraft(
             OperatingYearRepository operatingYearRepository,
@@ -43,7 +44,8 @@ public class PlanDraft {
             Initiatives initiatives,
             People people,
             YearSubmissionTexts text,
-            WorkingDays calendar) {
+            WorkingDays calendar,
+            ActionSpending spending) {
         this.operatingYearRepository = operatingYearRepository;
         this.actions = actions;
         this.read = read;
@@ -52,6 +54,7 @@ public class PlanDraft {
         this.people = people;
         this.text = text;
         this.calendar = calendar;
+        this.spending = spending;
     }
 
     public List<YearAction> of(UUID id) {
@@ -67,12 +70,12 @@ public class PlanDraft {
     }
 
     private List<YearAction> carriedOver(OperatingYear operatingYear, OperatingYear before) {
-        List<YearAction> draft = new ArrayList<>(PlanCarryOver.of(actions.of(before.id())));
+        List<YearAction> draft = new ArrayList<>(PlanCarryOver.of(spending.of(before, actions.of(before.id()), true)));
         String director = people.find(
                         initiatives.get(operatingYear.initiative()).director())
                 .map(PersonView::displayName)
                 .orElse("");
-        read.of(before).factors().stream().filter(YearView.FactorRating::weak).forEach(it -> {
+        read.factors(before).stream().filter(YearView.FactorRating::weak).forEach(it -> {
             String factor = text.say("operation.factor." + it.factor());
             draft.add(YearAction.planned(
                     StrategicAxis.LEADERSHIP_STRATEGY,

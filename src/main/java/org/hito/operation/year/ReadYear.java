@@ -1,9 +1,15 @@
 package org.hito.operation.year;
 
 import java.time.Clock;
+import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
 import java.util.stream.Stream;
+import org.hito.finance.totals.FundingPeriod;
+import org.hito.finance.totals.FundingPeriods;
 import org.hito.initiative.TeamAccess;
 import org.hito.operation.plan.YearActions;
 import org.hito.platform.CommunityCalendar;
@@ -35,6 +41,8 @@ public class ReadYear {
     private final TeamAccess team;
     private final StepAnswers answers;
     private final ApprovedPlans plans;
+    private final FundingPeriods funding;
+    private final ActionSpending spending;
 
     ReadYear(
             YearActions actions,
@@ -46,7 +54,9 @@ public class ReadYear {
             Clock clock,
             TeamAccess team,
             StepAnswers answers,
-            ApprovedPlans plans) {
+            ApprovedPlans plans,
+            ActionSpending spending,
+            FundingPeriods funding) {
         this.actions = actions;
         this.entries = entries;
         this.designs = designs;
@@ -57,9 +67,20 @@ public class ReadYear {
         this.team = team;
         this.answers = answers;
         this.plans = plans;
+        this.spending = spending;
+        this.funding = funding;
     }
 
     public YearView of(OperatingYear operatingYear) {
+        return of(operatingYear, team.readsConfidential(operatingYear.initiative()));
+    }
+
+    /** The year as any council member may read it. */
+    YearView forCouncil(OperatingYear operatingYear) {
+        return of(operatingYear, false);
+    }
+
+    private YearView of(OperatingYear operatingYear, boolean readsExpenses) {
         List<FormEntry> formEntries = entries.about(operatingYear.id().toString());
         // A year that is still under way has a report only if it was recalled.
         JsonNode report = operatingYear.status() == YearStatus.APPROVED ? null : newest(formEntries, "report-year");
@@ -68,7 +89,7 @@ public class ReadYear {
         return new YearView(
                 operatingYear.number(),
                 operatingYear.goal(),
-                actions.of(operatingYear.id()),
+                spending.of(operatingYear, actions.of(operatingYear.id()), readsExpenses),
                 quarters(operatingYear, formEntries),
                 factors(newest(formEntries, "review-factors")),
                 evaluation,
@@ -80,13 +101,30 @@ public class ReadYear {
                 plan.comparison().currentBudget(),
                 plan.amendment(),
                 plans.explained(operatingYear, plan),
-                actions.dropped(operatingYear.id()),
+                spending.of(operatingYear, actions.dropped(operatingYear.id()), readsExpenses),
+                null,
                 ownSteps(operatingYear, formEntries));
     }
 
     /** The year as it is submitted to a council. */
     YearView toSubmit(OperatingYear operatingYear) {
-        return of(operatingYear).withSteps(answers.about(operatingYear.id().toString()));
+        return forCouncil(operatingYear)
+                .withSteps(answers.about(operatingYear.id().toString()));
+    }
+
+    /** The annual report, with the money as it stood at the end of the year. */
+    YearView toReport(OperatingYear operatingYear, String summary) {
+        UUID initiative = operatingYear.initiative();
+        LocalDate end = Collections.min(List.of(operatingYear.last(), calendar.today()));
+        FundingPeriod money = Objects.requireNonNull(
+                funding.until(List.of(initiative), operatingYear.number(), end).get(initiative));
+        return toSubmit(operatingYear).reported(summary, money.cash());
+    }
+
+    /** Whether the plan has changes that need the council's approval and do not have it yet. */
+    public boolean hasUnapprovedChanges(OperatingYear operatingYear) {
+        AmendmentStatus status = plans.of(operatingYear).amendment();
+        return status == AmendmentStatus.NEEDED || status == AmendmentStatus.SUBMITTED;
     }
 
     /** Councils read these steps only once they are submitted. */

@@ -2,6 +2,7 @@ package org.hito.operation.year;
 
 import static java.util.stream.Collectors.toMap;
 
+import java.time.LocalDate;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -14,6 +15,8 @@ import org.hito.operation.plan.YearActions;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
+import org.hito.workflow.task.FormEntries;
+import org.hito.workflow.task.FormEntry;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -27,11 +30,13 @@ public class RunningYears {
     private final JdbcClient jdbc;
     private final YearActions actions;
     private final CommunityCalendar calendar;
+    private final FormEntries entries;
 
-    RunningYears(JdbcClient jdbc, YearActions actions, CommunityCalendar calendar) {
+    RunningYears(JdbcClient jdbc, YearActions actions, CommunityCalendar calendar, FormEntries entries) {
         this.jdbc = jdbc;
         this.actions = actions;
         this.calendar = calendar;
+        this.entries = entries;
     }
 
     /** By initiative. An initiative without a running year is left out. */
@@ -53,6 +58,31 @@ public class RunningYears {
                 .query(ROW)
                 .list()));
         return years;
+    }
+
+    /** Adds the progress of the last reporting period that had ended by a day, if it was reported after that day. */
+    public RunningYear withLateReport(RunningYear onDay, LocalDate day) {
+        OperatingYear year = onDay.year();
+        List<FormEntry> reports = entries.about(year.id().toString()).stream()
+                .filter(it -> it.form().equals("report-quarter"))
+                .toList();
+        Map<String, Integer> reported = new HashMap<>();
+        for (int i = 0; i < reports.size(); i++) {
+            if (!year.period(i).lastDay(year.number()).isAfter(day)
+                    && calendar.dayOf(reports.get(i).at()).isAfter(day)) {
+                reports.get(i)
+                        .data()
+                        .path("actions")
+                        .forEach(row -> reported.put(
+                                row.path("name").asString(""),
+                                row.path("progress").asInt(0)));
+            }
+        }
+        return new RunningYear(
+                year,
+                onDay.actions().stream()
+                        .map(it -> it.progressed(reported.getOrDefault(it.name(), it.progress()), null))
+                        .toList());
     }
 
     private Map<UUID, RunningYear> load(Collection<UUID> initiatives) {

@@ -2,14 +2,17 @@ package org.hito.operation.year;
 
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.hito.audit.AuditStream;
 import org.hito.audit.RecordCheck;
 import org.hito.council.round.RoundAccess;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAccess.Sight;
+import org.hito.initiative.Initiatives;
 import org.hito.platform.Ids;
 import org.hito.platform.NotFound;
 import org.hito.platform.ProblemException;
@@ -37,6 +40,7 @@ public class VisibleYears {
     private final RecordCheck records;
     private final JsonMapper json;
     private final AsOfReader asOfReader;
+    private final Initiatives initiatives;
 
     VisibleYears(
             InitiativeAccess access,
@@ -46,7 +50,8 @@ public class VisibleYears {
             YearSubmissionTexts text,
             RecordCheck records,
             JsonMapper json,
-            AsOfReader asOfReader) {
+            AsOfReader asOfReader,
+            Initiatives initiatives) {
         this.access = access;
         this.rounds = rounds;
         this.operatingYearRepository = operatingYearRepository;
@@ -55,6 +60,7 @@ public class VisibleYears {
         this.records = records;
         this.json = json;
         this.asOfReader = asOfReader;
+        this.initiatives = initiatives;
     }
 
     /** Newest first, without a year whose planning was discarded. */
@@ -84,6 +90,16 @@ public class VisibleYears {
     /** Whether the current user is not recused from the years of an initiative that they see. */
     public boolean areReadable(UUID id) {
         return access.sight(access.visible(id)) != Sight.BODY || !rounds.areRestricted(id);
+    }
+
+    /** The same for several initiatives. */
+    public Set<UUID> readableAmong(Set<UUID> ids) {
+        return ids.isEmpty()
+                ? Set.of()
+                : access.sights(initiatives.all(ids)).entrySet().stream()
+                        .filter(it -> it.getValue() != Sight.BODY || !rounds.areRestricted(it.getKey()))
+                        .map(Map.Entry::getKey)
+                        .collect(Collectors.toSet());
     }
 
     public List<YearDocument> papers(OperatingYear operatingYear) {

@@ -25,6 +25,8 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentUser;
 import org.hito.workflow.task.InAppNotifications;
 import org.hito.workflow.teamwork.DirectorTodos;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -34,6 +36,8 @@ import org.springframework.transaction.support.TransactionTemplate;
 /** Reminds the director in November to plan ahead, and asks what the old year leaves for a plan that was made before it ended. */
 @Component
 class YearEndReminders {
+
+    private static final Logger LOG = LoggerFactory.getLogger(YearEndReminders.class);
 
     private final OperatingYearRepository years;
     private final YearActions actions;
@@ -82,16 +86,20 @@ class YearEndReminders {
     public void remind() {
         LocalDate today = calendar.today();
         for (OperatingYear year : years.openIn(today.getYear())) {
-            currentUser.as(
-                    ActingUser.PROCESS,
-                    () -> transaction.execute(status -> {
-                        if (initiatives.status(year.initiative()).atWork()) {
-                            remindToPlan(year, today);
-                            askAboutUnfinished(year);
-                        }
-                        return year;
-                    }));
+            try {
+                currentUser.as(ActingUser.PROCESS, () -> transaction.execute(status -> remind(year, today)));
+            } catch (RuntimeException failure) {
+                LOG.error("The reminders of the year {} failed", year.id(), failure);
+            }
         }
+    }
+
+    private OperatingYear remind(OperatingYear year, LocalDate today) {
+        if (initiatives.status(year.initiative()).atWork()) {
+            remindToPlan(year, today);
+            askAboutUnfinished(year);
+        }
+        return year;
     }
 
     private void remindToPlan(OperatingYear year, LocalDate today) {

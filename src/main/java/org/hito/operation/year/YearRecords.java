@@ -113,6 +113,7 @@ public class YearRecords implements RecordDeclaration {
                         "operation.year-ended",
                         PlanActionAudit.DROPPED,
                         PlanActionAudit.RELEASED,
+                        PlanActionAudit.HANDED_OVER,
                         DISCARDED,
                         AMENDED,
                         PLANNING_REMINDED,

@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.council.item.MessageLineTemplates;
 import org.hito.council.item.TitleTemplates;
+import org.hito.finance.totals.PeriodCash;
 import org.hito.platform.web.Amounts;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
@@ -47,6 +48,8 @@ class YearSubmissionTexts implements TitleTemplates {
                 "operation.item.more",
                 "operation.item.done",
                 "operation.item.outcomes",
+                "operation.item.money",
+                "operation.item.money.projects",
                 "operation.item.budget",
                 "operation.item.grounds",
                 "operation.item.new-goal",
@@ -131,11 +134,18 @@ class YearSubmissionTexts implements TitleTemplates {
 
     /** Ends with the consequence of each of the council's four outcomes, because they have special meanings for a report. */
     String report(YearView year) {
-        return String.join(
-                "\n",
+        List<String> lines = new ArrayList<>(List.of(
                 String.valueOf(year.summary()),
-                say("operation.item.done", year.done(), year.actions().size()),
-                say("operation.item.outcomes"));
+                say("operation.item.done", year.done(), year.actions().size())));
+        for (PeriodCash it : Objects.requireNonNullElse(year.money(), List.<PeriodCash>of())) {
+            lines.add(say(
+                    it.projects() ? "operation.item.money.projects" : "operation.item.money",
+                    amounts.of(it.received(), it.currency()),
+                    amounts.of(it.spent(), it.currency()),
+                    amounts.of(it.closing(), it.currency())));
+        }
+        lines.add(say("operation.item.outcomes"));
+        return String.join("\n", lines);
     }
 
     String say(String key, Object... args) {

@@ -128,7 +128,7 @@ public class YearSubmissions {
                 .map(YearDocument::item)
                 .ifPresent(it -> withdrawal.withdraw(it, text.say("operation.amendment.withdrawn")));
         edits.changed(year);
-        YearView report = read.toSubmit(year).reported(summary);
+        YearView report = read.toReport(year, summary);
         return item(year, draft(year, Kind.REPORT, report), text.report(report));
     }
 
@@ -136,7 +136,7 @@ public class YearSubmissions {
     @Transactional(propagation = Propagation.MANDATORY)
     void submitAmendment(OperatingYear year, @Nullable String goal, String grounds) {
         Initiative initiative = initiatives.get(year.initiative());
-        YearView plan = read.of(year).asAmendment(goal);
+        YearView plan = read.forCouncil(year).asAmendment(goal);
         Draft draft = draft(year, Kind.PLAN, plan);
         UUID item = putToVote.execute(new Question(
                 body(initiative),

@@ -6,6 +6,8 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
+import org.hito.finance.totals.PeriodCash;
 import org.hito.operation.plan.ActionDependencies;
 import org.hito.operation.plan.YearAction;
 import org.hito.results.design.EvaluationDesignPart;
@@ -24,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param currentBudget the cost of {@code actions}. Like {@code amendment}, it is null in documents of earlier releases
  * @param changes the actions that were added, dropped or given another cost since the last approval
  * @param dropped the actions that were dropped from the plan
+ * @param money that of the calendar year; present only in an annual report
  * @param steps present only if the chamber has added steps to the year
  */
 public record YearView(
@@ -42,6 +45,7 @@ public record YearView(
         @Nullable AmendmentStatus amendment,
         List<PlanChange> changes,
         List<YearAction> dropped,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<PeriodCash> money,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<DoneStep> steps) {
 
     /** Documents of earlier releases have neither changes nor dropped actions. */
@@ -116,11 +120,23 @@ public record YearView(
         return actions.stream().anyMatch(it -> !awaited(it).isEmpty());
     }
 
+    public List<BudgetRow> budgetRows() {
+        return BudgetRow.of(this);
+    }
+
+    /** Null if the total of an action is withheld, because subtracting the others would reveal it. */
+    public @Nullable BigDecimal totalSpent() {
+        List<YearAction> all = Stream.concat(actions.stream(), dropped.stream()).toList();
+        return all.stream().anyMatch(it -> it.spent() == null)
+                ? null
+                : all.stream().map(YearAction::spent).filter(Objects::nonNull).reduce(BigDecimal.ZERO, BigDecimal::add);
+    }
+
     public long done() {
         return actions.stream().filter(YearAction::done).count();
     }
 
-    YearView reported(String newReport) {
+    YearView reported(String newReport, List<PeriodCash> cash) {
         return new YearView(
                 year,
                 goal,
@@ -137,6 +153,7 @@ public record YearView(
                 amendment,
                 changes,
                 dropped,
+                cash,
                 steps);
     }
 
@@ -157,6 +174,7 @@ public record YearView(
                 amendment,
                 changes,
                 dropped,
+                money,
                 done);
     }
 
@@ -178,6 +196,7 @@ public record YearView(
                 AmendmentStatus.SUBMITTED,
                 changes,
                 dropped,
+                null,
                 null);
     }
 }

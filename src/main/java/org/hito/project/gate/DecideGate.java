@@ -15,6 +15,7 @@ import org.hito.project.assessment.Assessments;
 import org.hito.project.assessment.GateDecision;
 import org.hito.project.assessment.GateDecisions;
 import org.hito.project.document.PromisedBaselines;
+import org.hito.project.money.LeftoverCash;
 import org.hito.project.money.ProjectFunding;
 import org.hito.project.register.Gate;
 import org.hito.project.register.GateDeciders;
@@ -52,6 +53,7 @@ public class DecideGate {
     private final ObjectProvider<ReleaseCondition> conditions;
     private final GateNotifications notifications;
     private final CurrentUser currentUser;
+    private final LeftoverCash leftoverCash;
 
     DecideGate(
             Projects projects,
@@ -66,7 +68,8 @@ public class DecideGate {
             Clock clock,
             ObjectProvider<ReleaseCondition> conditions,
             GateNotifications notifications,
-            CurrentUser currentUser) {
+            CurrentUser currentUser,
+            LeftoverCash leftoverCash) {
         this.projects = projects;
         this.sheets = sheets;
         this.assessments = assessments;
@@ -80,6 +83,7 @@ public class DecideGate {
         this.conditions = conditions;
         this.notifications = notifications;
         this.currentUser = currentUser;
+        this.leftoverCash = leftoverCash;
     }
 
     /** The outcome, the decider and the reason. */
@@ -164,6 +168,7 @@ public class DecideGate {
 
     private void record(Project project, GateDecision decision) {
         decisions.store(project.id(), decision);
+        leftoverCash.review(project);
         auditLog.record(ProjectAuditWriter.moved(project, "project.gate-decided")
                 .with("gate", decision.gate().name())
                 .with("decision", decision.outcome().name())

@@ -6,6 +6,7 @@ import java.util.UUID;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.ContributionBalances;
 import org.hito.finance.contribution.Contributions;
+import org.hito.finance.ledger.ProjectExpenses;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.platform.web.Amounts;
@@ -32,18 +33,21 @@ class ExpenseSources {
     private final Amounts amounts;
     private final MessageSource messages;
     private final ContributionBalances contributionBalances;
+    private final ProjectExpenses expenses;
 
     ExpenseSources(
             Contributions contributions,
             ProjectList projects,
             Amounts amounts,
             MessageSource messages,
-            ContributionBalances contributionBalances) {
+            ContributionBalances contributionBalances,
+            ProjectExpenses expenses) {
         this.contributions = contributions;
         this.projects = projects;
         this.amounts = amounts;
         this.messages = messages;
         this.contributionBalances = contributionBalances;
+        this.expenses = expenses;
     }
 
     /** Operating funds first, then each active project with the contributions that are reserved for it. */
@@ -76,10 +80,11 @@ class ExpenseSources {
     }
 
     private Source source(ProjectSummary project) {
-        String balance = amounts.of(project.budget().left(), ProjectFunding.CURRENCY);
+        String released = amounts.of(project.budget().left(), ProjectFunding.CURRENCY);
+        String balance = amounts.of(expenses.cash(project.id()).balance(), ProjectFunding.CURRENCY);
         return new Source(
                 PROJECT + project.id(),
-                text("quick.expense.project", project.name(), balance),
+                text("quick.expense.project", project.name(), balance, released),
                 ProjectFunding.CURRENCY);
     }
 

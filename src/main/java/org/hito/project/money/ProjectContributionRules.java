@@ -46,6 +46,7 @@ class ProjectContributionRules implements FundedProjects {
     private final ExpenseRules rules;
     private final ProjectAccess access;
     private final FormCommands commands;
+    private final LeftoverCash leftoverCash;
 
     ProjectContributionRules(
             Projects projects,
@@ -57,7 +58,8 @@ class ProjectContributionRules implements FundedProjects {
             NoMoneyToFirms noMoneyToFirms,
             ExpenseRules rules,
             ProjectAccess access,
-            FormCommands commands) {
+            FormCommands commands,
+            LeftoverCash leftoverCash) {
         this.projects = projects;
         this.repository = repository;
         this.contributions = contributions;
@@ -68,6 +70,7 @@ class ProjectContributionRules implements FundedProjects {
         this.rules = rules;
         this.access = access;
         this.commands = commands;
+        this.leftoverCash = leftoverCash;
     }
 
     @Override
@@ -148,6 +151,11 @@ class ProjectContributionRules implements FundedProjects {
     @Override
     public void requireReleased(UUID project, BigDecimal amount) {
         money.require(projects.locked(project), amount);
+    }
+
+    @Override
+    public void cashChanged(UUID project) {
+        leftoverCash.review(projects.get(project));
     }
 
     @Override

@@ -30,6 +30,7 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
 import org.hito.finance.contribution.Contribution;
+import org.hito.finance.ledger.ExpenseActions;
 import org.hito.finance.ledger.LedgerEntry;
 import org.hito.finance.ledger.Spendings;
 import org.hito.project.register.GateOutcome;
@@ -102,10 +103,10 @@ class ProjectRecords implements RecordDeclaration {
     private static final String COPIED_EXPENSES =
             """
             SELECT id, project, contribution, amount, spent_on, concept, payee, contract_number, invoice_number, budget_line,
-              purpose, evidence, recorded_by, recorded_at
+              purpose, evidence, recorded_by, recorded_at, action
             FROM project_spending WHERE contribution IS NOT NULL
             UNION ALL
-            SELECT m.id, c.project, c.id, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL
+            SELECT m.id, c.project, c.id, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL
             FROM contribution_movement m JOIN contribution c ON c.id = m.contribution
             WHERE m.kind = 'SPENT' AND NOT m.undone AND m.recorded_by IS NOT NULL AND m.amount > 0
               AND c.in_kind IS NULL AND c.currency = '%s'
@@ -527,11 +528,19 @@ class ProjectRecords implements RecordDeclaration {
                                         "contractNumber",
                                         "invoiceNumber",
                                         "budgetLine",
+                                        ExpenseActions.AUDITED,
                                         "recordedAt",
                                         AUTHOR),
                                 EACH,
                                 spendings(SHARED_EXPENSES, "s.amount, s.spent_on AS \"spentOn\""))
-                        .since("documents", "spentFor", "recordedAt", "contractNumber", "invoiceNumber", "budgetLine"),
+                        .since(
+                                "documents",
+                                "spentFor",
+                                "recordedAt",
+                                "contractNumber",
+                                "invoiceNumber",
+                                "budgetLine",
+                                ExpenseActions.AUDITED),
                 new Comparison(
                                 SPENDING,
                                 Set.of("actor.contribution-spent"),
@@ -548,6 +557,7 @@ class ProjectRecords implements RecordDeclaration {
                                         "contractNumber",
                                         "invoiceNumber",
                                         "budgetLine",
+                                        ExpenseActions.AUDITED,
                                         AUTHOR),
                                 SOME,
                                 spendings(COPIED_EXPENSES, "s.amount AS moved, s.spent_on AS day"))
@@ -558,7 +568,8 @@ class ProjectRecords implements RecordDeclaration {
                                 "recordedAt",
                                 "contractNumber",
                                 "invoiceNumber",
-                                "budgetLine"));
+                                "budgetLine",
+                                ExpenseActions.AUDITED));
     }
 
     private Rows sheets(String columns, String which) {
@@ -571,7 +582,7 @@ class ProjectRecords implements RecordDeclaration {
         return of(
                 "SELECT s.project, s.contribution, s.payee, s.concept, s.evidence AS \"documents:json\", p.initiative,"
                         + " s.contract_number AS \"contractNumber\", s.invoice_number AS \"invoiceNumber\", s.budget_line AS \"budgetLine\","
-                        + " s.purpose AS \"spentFor\", s.recorded_at AS \"recordedAt\", s.recorded_by AS actor, "
+                        + " s.action AS \"paidAction\", s.purpose AS \"spentFor\", s.recorded_at AS \"recordedAt\", s.recorded_by AS actor, "
                         + columns
                         + " FROM (" + expenses + ") s JOIN project p ON p.id = s.project ORDER BY s.recorded_at, s.id");
     }

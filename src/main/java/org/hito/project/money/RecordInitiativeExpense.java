@@ -9,6 +9,7 @@ import java.util.UUID;
 import org.hito.command.CommandRoute;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.SpendContribution;
+import org.hito.finance.ledger.ExpenseActions;
 import org.hito.finance.period.ClosedYearGuard;
 import org.hito.form.FormInvalid;
 import org.hito.form.FormOption;
@@ -78,6 +79,7 @@ class RecordInitiativeExpense implements FormCommand<Initiative, RecordInitiativ
     private final CommunityCalendar calendar;
     private final MessageSource messages;
     private final ClosedYearGuard changes;
+    private final ExpenseActions actions;
 
     RecordInitiativeExpense(
             TeamAccess team,
@@ -85,13 +87,15 @@ class RecordInitiativeExpense implements FormCommand<Initiative, RecordInitiativ
             FormCommands commands,
             CommunityCalendar calendar,
             MessageSource messages,
-            ClosedYearGuard changes) {
+            ClosedYearGuard changes,
+            ExpenseActions actions) {
         this.team = team;
         this.sources = sources;
         this.commands = commands;
         this.calendar = calendar;
         this.messages = messages;
         this.changes = changes;
+        this.actions = actions;
     }
 
     @Override
@@ -114,7 +118,7 @@ class RecordInitiativeExpense implements FormCommand<Initiative, RecordInitiativ
             options.add(new FormOption(source.key(), source.label()));
             currencies.put(source.key(), source.currency());
         }
-        FormSchema schema = changes.adjust(form, initiative.id())
+        FormSchema schema = actions.offer(changes.adjust(form, initiative.id()), initiative.id(), null)
                 .schema()
                 .withChoice(SOURCE, options)
                 .withUnits("amount", SOURCE, currencies);

@@ -3,6 +3,7 @@ package org.hito.project.money;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +20,7 @@ record RecordInitiativeExpenseForm(
         @Nullable String contractNumber,
         @Nullable String invoiceNumber,
         @Nullable String budgetLine,
+        @Nullable UUID action,
         RecordSpendingForm.@Nullable Destination purpose,
         @Nullable List<String> evidence,
         @Nullable String grounds) {}

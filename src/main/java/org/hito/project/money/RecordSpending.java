@@ -8,6 +8,7 @@ import org.hito.command.CommandRoute;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.finance.contribution.RejectedMovementLogger;
+import org.hito.finance.ledger.ExpenseActions;
 import org.hito.finance.ledger.ProjectExpenses;
 import org.hito.finance.ledger.Spending;
 import org.hito.finance.period.ClosedYearGuard;
@@ -50,6 +51,7 @@ public class RecordSpending implements FormCommand<Project, Spending>, SubjectLo
     private final ProjectExpenses expenses;
     private final CurrentUser currentUser;
     private final Clock clock;
+    private final ExpenseActions actions;
 
     RecordSpending(
             ProjectAccess access,
@@ -61,7 +63,8 @@ public class RecordSpending implements FormCommand<Project, Spending>, SubjectLo
             RejectedMovementLogger rejectionLogger,
             ProjectExpenses expenses,
             CurrentUser currentUser,
-            Clock clock) {
+            Clock clock,
+            ExpenseActions actions) {
         this.access = access;
         this.team = team;
         this.projects = projects;
@@ -72,6 +75,7 @@ public class RecordSpending implements FormCommand<Project, Spending>, SubjectLo
         this.expenses = expenses;
         this.currentUser = currentUser;
         this.clock = clock;
+        this.actions = actions;
     }
 
     @Override
@@ -109,7 +113,7 @@ public class RecordSpending implements FormCommand<Project, Spending>, SubjectLo
 
     @Override
     public TaskForms.PreparedForm adjust(TaskForms.PreparedForm form, Project project) {
-        return changes.adjust(form, project.initiative());
+        return actions.offer(changes.adjust(form, project.initiative()), project.initiative(), null);
     }
 
     @Override
@@ -138,6 +142,7 @@ public class RecordSpending implements FormCommand<Project, Spending>, SubjectLo
                 form.contractNumber(),
                 form.invoiceNumber(),
                 form.budgetLine(),
+                form.action(),
                 form.purpose().name(),
                 null,
                 Objects.requireNonNullElse(form.evidence(), List.of()),

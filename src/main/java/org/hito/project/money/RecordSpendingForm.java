@@ -3,6 +3,7 @@ package org.hito.project.money;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** The form data of a project expense. */
@@ -14,6 +15,7 @@ record RecordSpendingForm(
         @Nullable String contractNumber,
         @Nullable String invoiceNumber,
         @Nullable String budgetLine,
+        @Nullable UUID action,
         Destination purpose,
         @Nullable List<String> evidence,
         @Nullable String grounds) {

@@ -1,8 +1,10 @@
 package org.hito.project.register;
 
+import java.math.BigDecimal;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Timestamp;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -51,12 +53,19 @@ public class ProjectList {
     private final ProjectAccess access;
     private final InitiativeChoices choices;
     private final MacroProjects macro;
+    private final Spendings spendings;
 
-    ProjectList(JdbcClient jdbc, ProjectAccess access, InitiativeChoices choices, MacroProjects macro) {
+    ProjectList(
+            JdbcClient jdbc,
+            ProjectAccess access,
+            InitiativeChoices choices,
+            MacroProjects macro,
+            Spendings spendings) {
         this.choices = choices;
         this.jdbc = jdbc;
         this.access = access;
         this.macro = macro;
+        this.spendings = spendings;
     }
 
     public PageOf<ProjectSummary> page(ProjectFilter filter, @Nullable String after, int limit) {
@@ -125,6 +134,27 @@ public class ProjectList {
                 .param("initiatives", initiatives.toArray(UUID[]::new))
                 .query(this::summary)
                 .list();
+    }
+
+    /** The initiative of each visible project that was completed in a period. Its end is not included. */
+    public List<UUID> completed(Collection<UUID> initiatives, Instant from, Instant to) {
+        return visibleQuery(
+                        "SELECT p.initiative FROM project p",
+                        " AND p.initiative = ANY (:initiatives) AND p.status = 'CLOSED' AND p.ended_at >= :from AND p.ended_at < :to")
+                .param("initiatives", initiatives.toArray(UUID[]::new))
+                .param("from", Timestamp.from(from))
+                .param("to", Timestamp.from(to))
+                .query(UUID.class)
+                .list();
+    }
+
+    /** The same projects with what they had spent by the end of a day. */
+    public List<ProjectSummary> spentBy(List<ProjectSummary> projects, LocalDate day) {
+        Map<UUID, BigDecimal> spent =
+                spendings.totalsUntil(projects.stream().map(ProjectSummary::id).toList(), day);
+        return projects.stream()
+                .map(it -> it.withSpent(spent.getOrDefault(it.id(), BigDecimal.ZERO)))
+                .toList();
     }
 
     /** Returns the active projects of these initiatives at the gate that the current user may see, newest first. */

@@ -28,6 +28,23 @@ public record ProjectSummary(
         @Nullable LocalDate heldUntil,
         Instant proposedAt) {
 
+    ProjectSummary withSpent(BigDecimal spent) {
+        return new ProjectSummary(
+                id,
+                reference,
+                name,
+                initiative,
+                initiativeName,
+                kind,
+                stage,
+                gate,
+                status,
+                new Money(budget.total(), budget.released(), spent),
+                macro,
+                heldUntil,
+                proposedAt);
+    }
+
     /** A project's total budget, the amount released by gates, and the amount spent. */
     public record Money(BigDecimal total, BigDecimal released, BigDecimal spent) {
 

@@ -19,7 +19,9 @@ public enum Frequency {
         return months;
     }
 
+    /** The end of a month is followed by the end of a month, so that quarterly measurements stay on the quarters' ends. */
     public LocalDate after(LocalDate day) {
-        return day.plusMonths(months);
+        LocalDate next = day.plusMonths(months);
+        return day.getDayOfMonth() == day.lengthOfMonth() ? next.withDayOfMonth(next.lengthOfMonth()) : next;
     }
 }

@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.audit.record.KnownDifferences;
 import org.hito.finance.statement.StatementScope;
+import org.hito.identity.People;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CommunityProfile;
 import org.hito.statement.funder.FunderStatement;
@@ -30,19 +31,36 @@ public class StatementLayout {
             Map<String, String> facts,
             @Nullable String warning,
             List<StatementTable> tables,
-            List<StatementTable> sheets) {}
+            List<StatementTable> sheets) {
+
+        /** The totals in cash and in kind, and the differences from earlier statements. */
+        public List<StatementTable> summary() {
+            return tables.subList(0, SUMMARY_TABLES);
+        }
+    }
+
+    private static final int SUMMARY_TABLES = 3;
 
     private final StatementText text;
     private final CommunityProfile community;
     private final CommunityCalendar calendar;
     private final KnownDifferences differences;
+    private final People people;
+    private final TaxIdSetting taxId;
 
     StatementLayout(
-            StatementText text, CommunityProfile community, CommunityCalendar calendar, KnownDifferences differences) {
+            StatementText text,
+            CommunityProfile community,
+            CommunityCalendar calendar,
+            KnownDifferences differences,
+            TaxIdSetting taxId,
+            People people) {
         this.text = text;
         this.community = community;
         this.calendar = calendar;
         this.differences = differences;
+        this.taxId = taxId;
+        this.people = people;
     }
 
     public Content of(FunderStatement statement, StatementScope scope) {
@@ -55,9 +73,13 @@ public class StatementLayout {
         facts.put(text.get("statement.covers"), coverage(statement, scope));
         facts.put(
                 text.get("statement.issuer"),
-                text.get("statement.issued", community.name(), text.day(calendar.today())));
+                text.get(
+                        "statement.issued",
+                        community.name() + (taxId.value().isEmpty() ? "" : " · NIT " + taxId.value()),
+                        text.day(calendar.today())));
         if (statement.number() != null) {
             facts.put(text.get("statement.serial"), String.valueOf(statement.number()));
+            facts.put(text.get("statement.responsible"), people.current().displayName());
         }
         StatementSections sections = new StatementSections(statement, text);
         return new Content(

@@ -200,6 +200,9 @@ final class StatementSections {
     }
 
     private String concept(StatementLine statementLine) {
+        if (statementLine.entry().refund()) {
+            return text.get("statement.refund", statementLine.entry().concept());
+        }
         return statementLine.day().equals(statementLine.entry().day())
                 ? statementLine.entry().concept()
                 : text.get(

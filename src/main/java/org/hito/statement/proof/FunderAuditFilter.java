@@ -73,7 +73,7 @@ final class FunderAuditFilter {
                     "actor.contribution-written-off",
                     "actor.contribution-write-off-annulled",
                     "actor.contribution-movement-annulled" -> isOwn(data) && namesOnlyFunder(data);
-            case "actor.contribution-received", "actor.contribution-spent" ->
+            case "actor.contribution-received", "actor.contribution-refunded", "actor.contribution-spent" ->
                 isOwn(data)
                         && namesOnlyFunder(data)
                         && (lastDay == null || text(data, "day").compareTo(lastDay.toString()) <= 0);

@@ -11,8 +11,10 @@ import org.hito.identity.PersonView;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeFrames;
+import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
+import org.hito.platform.past.TodayOnly;
 import org.hito.statement.export.StatementLayout;
 import org.hito.statement.funder.FunderStatement;
 import org.hito.statement.funder.FunderStatements;
@@ -39,6 +41,7 @@ class StatementPages {
     private final IssuedStatements issued;
     private final StatementPermissions issuers;
     private final People people;
+    private final CommunityCalendar calendar;
 
     StatementPages(
             Funders funders,
@@ -48,7 +51,8 @@ class StatementPages {
             InitiativeFrames frames,
             IssuedStatements issued,
             StatementPermissions issuers,
-            People people) {
+            People people,
+            CommunityCalendar calendar) {
         this.funders = funders;
         this.statements = statements;
         this.layout = layout;
@@ -57,6 +61,7 @@ class StatementPages {
         this.issued = issued;
         this.issuers = issuers;
         this.people = people;
+        this.calendar = calendar;
     }
 
     @GetMapping("/statements")
@@ -88,6 +93,23 @@ class StatementPages {
                 "issued",
                 issued.page(statement.funder().id(), after, PageLimit.DEFAULT).map(this::row));
         return "statement/statement";
+    }
+
+    /** Shows what would be issued. The statement's filter form leads here, so dates that were typed but not applied count. */
+    @TodayOnly
+    @GetMapping("/actors/{id}/statements/new")
+    String confirm(@PathVariable String id, StatementScope typed, Model model) {
+        issuers.ofAny().require();
+        StatementScope scope = typed.endingBy(calendar.today());
+        FunderStatement statement = statements.of(id, scope);
+        List<UUID> covered = statement.coveredInitiatives();
+        if (!covered.isEmpty()) {
+            issuers.of(covered).require();
+        }
+        model.addAttribute("statement", statement);
+        model.addAttribute("scope", scope);
+        model.addAttribute("sheet", layout.of(statement, scope));
+        return "statement/issue";
     }
 
     private IssuedRow row(IssuedStatement it) {

@@ -158,6 +158,27 @@ public class Deadlines {
                 .param("until", until));
     }
 
+    /**
+     * The missed deadlines of one kind in all active initiatives, regardless of the current user, for reminders.
+     *
+     * @param id of one record, or null for all
+     */
+    public List<Deadline> missed(String kind, @Nullable UUID id) {
+        DeadlineSource source = sources.stream()
+                .filter(it -> it.kind().equals(kind))
+                .findFirst()
+                .orElseThrow();
+        String sql = select(source, source.rows(), "false", "d.day < :today" + (id == null ? "" : " AND d.id = :id"));
+        return source.bind(jdbc.sql(sql.replace(":most", "ALL")))
+                .param("today", calendar.today())
+                .param("id", id)
+                .param("person", new UUID(0, 0))
+                .param("teams", new UUID[0])
+                .param("manyTeams", false)
+                .query(ROW)
+                .list();
+    }
+
     private Stream<DeadlineSource> owned() {
         return sources.stream().filter(it -> !it.owners().equals(DeadlineSource.NOBODY));
     }

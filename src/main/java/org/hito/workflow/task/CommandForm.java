@@ -27,4 +27,7 @@ public @interface CommandForm {
 
     /** The form field that holds the subject's id, for commands whose API path has none. */
     String subjectField() default "";
+
+    /** Whether the API takes the answers as the whole body, without {@code data} around them. */
+    boolean flatBody() default false;
 }

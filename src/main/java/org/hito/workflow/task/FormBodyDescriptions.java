@@ -69,7 +69,7 @@ class FormBodyDescriptions implements GlobalOpenApiCustomizer {
             if (body != null) {
                 body.getContent().values().stream()
                         .filter(FormBodyDescriptions::isForm)
-                        .forEach(it -> it.setSchema(register(form, document.getComponents())));
+                        .forEach(it -> it.setSchema(register(form, isFlat(command), document.getComponents())));
             }
         }
     }
@@ -79,8 +79,13 @@ class FormBodyDescriptions implements GlobalOpenApiCustomizer {
                 .equals(content.getSchema().get$ref());
     }
 
+    private static boolean isFlat(CommandDefinition<?, ?> command) {
+        return command.command() instanceof FormCommand
+                && FormCommands.page(command).flatBody();
+    }
+
     /** Adds the schemas of the form's body and of its data. Returns a reference to the body. */
-    private static Schema<?> register(FormSchema form, Components components) {
+    private static Schema<?> register(FormSchema form, boolean flat, Components components) {
         String name =
                 Stream.of(form.id().split("-")).map(StringUtils::capitalize).collect(Collectors.joining());
         components.addSchemas(
@@ -88,6 +93,9 @@ class FormBodyDescriptions implements GlobalOpenApiCustomizer {
                 object(form.fields())
                         .description("The answers to the form `" + form.id()
                                 + "`. The form that Hito serves has the current fields, options and rules."));
+        if (flat) {
+            return new JsonSchema().$ref(name + "FormData");
+        }
         components.addSchemas(
                 name + "FormBody",
                 new ObjectSchema()

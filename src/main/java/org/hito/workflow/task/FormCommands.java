@@ -60,8 +60,9 @@ public class FormCommands {
     }
 
     <S, R> ResponseEntity<Object> respond(CommandDefinition<S, R> definition, Target target, FormDataRequest sent) {
+        FormDataRequest body = page(definition).flatBody() ? submission.wrapped(sent) : sent;
         return commands.response(
-                definition, submit(definition, target, sent, (subject, result) -> definition.announce(result)), target);
+                definition, submit(definition, target, body, (subject, result) -> definition.announce(result)), target);
     }
 
     /** @param outcome makes the return value from the subject and the result */

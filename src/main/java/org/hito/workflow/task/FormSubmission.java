@@ -3,6 +3,7 @@ package org.hito.workflow.task;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
@@ -93,6 +94,13 @@ public class FormSubmission {
     public ObjectNode data(FormDataRequest sent, String form) {
         rejectUnknownProperties(sent, form);
         return required(sent.data());
+    }
+
+    /** Takes the properties of a body without {@code data} as the answers. */
+    FormDataRequest wrapped(FormDataRequest sent) {
+        return sent.data() == null
+                ? new FormDataRequest(json.valueToTree(Objects.requireNonNullElse(sent.beside(), Map.of())), null)
+                : sent;
     }
 
     /** Rejects unknown properties next to the data. */

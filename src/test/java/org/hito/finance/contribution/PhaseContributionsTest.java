@@ -176,6 +176,7 @@ class PhaseContributionsTest {
                             null,
                             null,
                             null,
+                            null,
                             List.of(),
                             "record-receipt",
                             stage.director(),

@@ -167,6 +167,8 @@ class StatementLedgerTest {
                     null,
                     null,
                     null,
+                    null,
+                    null,
                     List.of(),
                     null,
                     Instant.EPOCH,

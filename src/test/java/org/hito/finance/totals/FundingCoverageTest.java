@@ -118,6 +118,7 @@ class FundingCoverageTest {
                 here,
                 BigDecimal.ZERO,
                 BigDecimal.ZERO,
+                BigDecimal.ZERO,
                 here.compareTo(promised) >= 0 ? ContributionStatus.RECEIVED : ContributionStatus.PROMISED,
                 false,
                 false,

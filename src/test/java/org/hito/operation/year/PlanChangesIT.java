@@ -110,10 +110,6 @@ class PlanChangesIT extends YearTestBase {
         send(200, record + "/correct", Map.of("data", data, "grounds", "Cambió el mercado"));
     }
 
-    private String actionId(int row) {
-        return year(year).at("/actions/" + row + "/id").asString();
-    }
-
     /** Approved and current, in millions, and the status of the amendment. */
     private String budget() {
         JsonNode plan = year(year);

@@ -5,6 +5,7 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 
 import java.time.LocalDate;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +23,7 @@ import org.hito.workflow.task.MyTasks;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.MockMvc;
 import tools.jackson.databind.JsonNode;
@@ -50,6 +52,9 @@ abstract class YearTestBase {
 
     @Autowired
     JdbcClient jdbc;
+
+    @Autowired
+    ApplicationContext beans;
 
     Stage stage;
     String home;
@@ -121,6 +126,42 @@ abstract class YearTestBase {
                 .query(String.class)
                 .list();
         return creation.open(stage).stream().filter(it -> ids.contains(it.id())).findFirst();
+    }
+
+    /** A pledge of this many millions to the initiative. */
+    String pledge(int millions, LocalDate due) {
+        Map<String, Object> data = Map.of(
+                "initiative",
+                stage.initiative(),
+                "project",
+                "INITIATIVE",
+                "contributor",
+                "Alcaldía " + stage.initiative(),
+                "source",
+                "LOCAL",
+                "form",
+                "CASH",
+                "amount",
+                millions * 1_000_000L,
+                "currency",
+                "COP",
+                "due",
+                due,
+                "purpose",
+                "Convenio");
+        return send(201, "/contributions", Map.of("data", data)).path("id").asString();
+    }
+
+    /** @param kind {@code receipts} or {@code spendings} */
+    JsonNode move(String pledge, String kind, int millions, LocalDate day, Map<String, Object> more) {
+        Map<String, Object> data =
+                new HashMap<>(Map.of("day", day, "amount", millions * 1_000_000L, "concept", "Giro"));
+        data.putAll(more);
+        return send(200, "/contributions/" + pledge + "/" + kind, Map.of("data", data));
+    }
+
+    String actionId(int row) {
+        return year(year).at("/actions/" + row + "/id").asString();
     }
 
     JsonNode year(int number) {

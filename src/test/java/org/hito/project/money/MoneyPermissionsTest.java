@@ -89,7 +89,8 @@ class MoneyPermissionsTest {
     @Test
     void offeredActionsDependOnTheStateOfTheContribution() {
         assertThat(offered(promised("INITIATIVE"))).containsExactly("receive", "withdraw", "reschedule", "write-off");
-        assertThat(offered(received("INITIATIVE"))).containsExactly("receive", "spend", "reschedule", "write-off");
+        assertThat(offered(received("INITIATIVE")))
+                .containsExactly("receive", "spend", "reschedule", "write-off", "refund");
         assertThat(offered(spent("INITIATIVE"))).containsExactly("receive", "reschedule", "write-off");
         assertThat(offered(inKindReceived())).containsExactly("spend");
         assertThat(offered(withdrawn())).isEmpty();
@@ -100,18 +101,18 @@ class MoneyPermissionsTest {
         String given = received(project.toString());
         String expected = promised(project.toString());
         assertThat(offered(received(project.toString())))
-                .containsExactly("receive", "spend", "reschedule", "write-off");
+                .containsExactly("receive", "spend", "reschedule", "write-off", "refund", "transfer");
         assertThat(spendsOfProject(stage.director())).isTrue();
 
         change(it -> it.decide(GateOutcome.HOLD, LocalDate.of(2199, 1, 1), true, NOW));
-        assertThat(offered(given)).containsExactly("reschedule", "write-off");
+        assertThat(offered(given)).containsExactly("reschedule", "write-off", "refund", "transfer");
         assertThat(spendsOfProject(stage.director())).isFalse();
 
         change(Project::resume);
         send(201, "/api/projects/" + project + "/spendings", spending("8"));
         assertThat(offered(given))
                 .as("all that was released is spent")
-                .containsExactly("receive", "reschedule", "write-off");
+                .containsExactly("receive", "reschedule", "write-off", "refund", "transfer");
         assertThat(spendsOfProject(stage.director())).isFalse();
 
         change(it -> it.decide(GateOutcome.KILL, null, true, NOW));

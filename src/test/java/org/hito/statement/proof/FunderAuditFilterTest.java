@@ -53,7 +53,7 @@ class FunderAuditFilterTest {
                 LineKind.PROJECT_SHARE,
                 DAY,
                 ONE,
-                new StatementEntry(EXPENSE, DAY, TEN, "Ensayos", null, null, null, null, List.of()));
+                new StatementEntry(EXPENSE, DAY, TEN, "Ensayos", null, null, null, null, List.of(), false));
         StatementAccount statementAccount = new StatementAccount(
                 PLEDGE,
                 UUID.randomUUID(),

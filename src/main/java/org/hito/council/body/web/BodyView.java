@@ -54,6 +54,7 @@ public record BodyView(
             @Nullable String person,
             @Nullable String name,
             @Nullable LocalDate since,
+            @Nullable LocalDate termEnds,
             @Nullable SubstituteView substitute,
             @Nullable FirmPost post,
             @Nullable LocalDate chairFrom,

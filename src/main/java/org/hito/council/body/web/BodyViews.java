@@ -171,6 +171,7 @@ public class BodyViews implements ApiView<Body, BodyView> {
                 holder == null ? null : holder.username(),
                 holder == null ? null : holder.displayName(),
                 seat.since(),
+                seat.termEnds(),
                 substitute(seat, known),
                 seat.post(),
                 chairFrom,

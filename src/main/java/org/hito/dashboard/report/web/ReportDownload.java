@@ -9,8 +9,10 @@ import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
 import org.hito.dashboard.goal.GoalProgress;
 import org.hito.dashboard.goal.GoalReport;
+import org.hito.dashboard.report.PeriodEnd;
 import org.hito.dashboard.report.Report;
 import org.hito.dashboard.report.ReportLoader;
 import org.hito.dashboard.report.ReportPdf;
@@ -48,6 +50,7 @@ class ReportDownload {
     private final ReportProgress progress;
     private final CommunityCalendar calendar;
     private final DateFormatter dateFormatter;
+    private final PeriodEnd periodEnd;
 
     ReportDownload(
             ReportLoader gather,
@@ -56,7 +59,8 @@ class ReportDownload {
             ReportWorkbook workbook,
             ReportProgress progress,
             CommunityCalendar calendar,
-            DateFormatter dateFormatter) {
+            DateFormatter dateFormatter,
+            PeriodEnd periodEnd) {
         this.gather = gather;
         this.goalReport = goalReport;
         this.reportPdf = reportPdf;
@@ -64,6 +68,7 @@ class ReportDownload {
         this.progress = progress;
         this.calendar = calendar;
         this.dateFormatter = dateFormatter;
+        this.periodEnd = periodEnd;
     }
 
     @GetMapping({"/cockpit/report", "/api/portfolio/report"})
@@ -97,9 +102,10 @@ class ReportDownload {
         Filter filter = filterParams.toFilter();
         boolean pdf = format.equals("pdf");
         Report content = gather.of(filter, covered, new ReportPeriod("", first, last));
-        List<GoalProgress> goals = goalReport.of(content.chapters().stream()
+        List<UUID> ids = content.chapters().stream()
                 .map(it -> it.line().initiative().id())
-                .toList());
+                .toList();
+        List<GoalProgress> goals = periodEnd.readOrToday(covered, () -> goalReport.of(ids));
         byte[] report = pdf ? reportPdf.print(content, goals) : workbook(content, goals);
         progress.end();
         return file("hito-" + last + "." + format, pdf ? MediaType.APPLICATION_PDF : XLSX, report);

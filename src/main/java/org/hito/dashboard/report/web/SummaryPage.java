@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.hito.dashboard.goal.GoalReport;
 import org.hito.dashboard.report.IndicatorChartBuilder;
 import org.hito.dashboard.report.PeriodChoices;
+import org.hito.dashboard.report.PeriodEnd;
 import org.hito.dashboard.report.ReportAchievements;
 import org.hito.dashboard.report.ReportLoader;
 import org.hito.dashboard.report.ReportPeriod;
@@ -41,6 +42,7 @@ class SummaryPage {
     private final ReportComments comments;
     private final CommunityCalendar calendar;
     private final CommunityProfile community;
+    private final PeriodEnd periodEnd;
 
     SummaryPage(
             ReportLoader gather,
@@ -49,7 +51,8 @@ class SummaryPage {
             IndicatorChartBuilder figures,
             ReportComments comments,
             CommunityCalendar calendar,
-            CommunityProfile community) {
+            CommunityProfile community,
+            PeriodEnd periodEnd) {
         this.gather = gather;
         this.goalReport = goalReport;
         this.choices = choices;
@@ -57,6 +60,7 @@ class SummaryPage {
         this.comments = comments;
         this.calendar = calendar;
         this.community = community;
+        this.periodEnd = periodEnd;
     }
 
     @GetMapping("/reports")
@@ -81,17 +85,18 @@ class SummaryPage {
         model.addAttribute("periodTo", Objects.requireNonNullElse(periodParams.periodTo(), covered.to()));
         model.addAttribute("periodQuery", covered.query());
         model.addAttribute("achievements", preview.achievements());
-        model.addAttribute("charts", charts(preview));
+        List<InitiativeChart> charts = charts(preview);
+        model.addAttribute("firstChart", charts.stream().limit(1).toList());
+        model.addAttribute("moreCharts", charts.stream().skip(1).toList());
         model.addAttribute("hasLogo", !community.logo().isEmpty());
         addComments(preview, model);
         model.addAttribute("filter", filter);
         model.addAttribute("filtered", !filter.equals(Filter.ALL));
         model.addAttribute("summary", preview.summary());
-        model.addAttribute(
-                "goals",
-                goalReport.of(preview.summary().lines().stream()
-                        .map(it -> it.initiative().id())
-                        .toList()));
+        List<UUID> ids = preview.summary().lines().stream()
+                .map(it -> it.initiative().id())
+                .toList();
+        model.addAttribute("goals", periodEnd.readOrToday(covered, () -> goalReport.of(ids)));
         model.addAttribute("complete", preview.complete());
         model.addAttribute("today", calendar.today());
         return "dashboard/report/summary";

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param amount in the currency; for a contribution in kind, its value
  * @param ended its project is closed or killed, so nothing more will be received
  * @param late past its due date and not received
+ * @param received less what was refunded
  * @param spent its direct expenses
  * @param spentByProjects its share of its project's other expenses
  * @param balance received - spent - spentByProjects
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param settled how the outstanding part was settled when the initiative ended, or null
  * @param leftOver where the unspent money went at that time, or null
  * @param movements its receipts and expenses; not in lists
- * @param may the actions now open to the user: receive, spend, withdraw, reschedule, write-off; not in lists
+ * @param may the actions now open to the user: receive, spend, withdraw, reschedule, write-off, refund, transfer; not in lists
  */
 public record ContributionJson(
         UUID id,
@@ -59,6 +60,7 @@ public record ContributionJson(
         @Nullable LocalDate until,
         String purpose,
         BigDecimal received,
+        BigDecimal refunded,
         BigDecimal spent,
         BigDecimal spentByProjects,
         BigDecimal balance,
@@ -79,6 +81,7 @@ public record ContributionJson(
 
     /**
      * @param kind RECEIVED or SPENT
+     * @param refund whether it returns money to the funder. It is a receipt with a negative amount
      * @param recordedBy the username; null if it came from a phase form
      */
     public record MovementJson(
@@ -91,6 +94,8 @@ public record ContributionJson(
             @Nullable String contractNumber,
             @Nullable String invoiceNumber,
             @Nullable String budgetLine,
+            @Nullable UUID action,
+            boolean refund,
             List<String> evidence,
             @Nullable String recordedBy) {}
 
@@ -154,6 +159,7 @@ public record ContributionJson(
                 it.until(),
                 it.purpose(),
                 it.received(),
+                it.refunded(),
                 it.spent(),
                 balance.shared(),
                 balance.left(),

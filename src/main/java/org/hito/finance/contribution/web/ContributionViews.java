@@ -147,6 +147,8 @@ public class ContributionViews implements ApiView<Contribution, ContributionJson
                 it.contractNumber(),
                 it.invoiceNumber(),
                 it.budgetLine(),
+                it.action(),
+                it.refund(),
                 it.evidence(),
                 recorder == null ? null : recorder.username());
     }

@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param contribution null for a project's shared expense
  * @param project null for an entry of operations
  * @param cash false for a contribution in kind, whose amount is its value
+ * @param action the plan action that an expense pays for, or null
+ * @param refund whether it returns money to the funder. It is a receipt with a negative amount
  * @param purpose what a shared expense was for
  * @param evidence ids of documents
  * @param annulment why it was annulled and which entry replaces it; not in lists
@@ -39,6 +41,8 @@ record LedgerEntryJson(
         @Nullable String contractNumber,
         @Nullable String invoiceNumber,
         @Nullable String budgetLine,
+        @Nullable UUID action,
+        boolean refund,
         @Nullable String purpose,
         List<String> evidence,
         Instant recordedAt,
@@ -67,6 +71,8 @@ record LedgerEntryJson(
                 it.contractNumber(),
                 it.invoiceNumber(),
                 it.budgetLine(),
+                it.action(),
+                it.refund(),
                 it.category(),
                 it.evidence(),
                 it.recordedAt(),

@@ -125,12 +125,14 @@ class LedgerPages {
         list.text("invoiceNumber", LedgerEntry::invoiceNumber).exportOnly();
         list.text("budgetLine", LedgerEntry::budgetLine).exportOnly();
         list.flag("annulled", LedgerEntry::annulled).exportOnly();
+        list.text("planAction", LedgerEntry::actionName).exportOnly();
     }
 
     @GetMapping("/movements/{id}")
     String entry(@PathVariable String id, Model model) {
         LedgerEntry entry = entries.readable(Ids.of(id, LedgerEntries.NOT_FOUND));
         model.addAttribute("entry", entry);
+        model.addAttribute("counterpart", entries.counterpart(entry).orElse(null));
         model.addAttribute("title", titles.of(entry));
         model.addAttribute(
                 "annulment", annulments.find(LedgerEntry.TYPE, entry.id()).orElse(null));

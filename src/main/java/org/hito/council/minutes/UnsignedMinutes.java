@@ -1,0 +1,63 @@
+package org.hito.council.minutes;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.UUID;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.WorkingDays;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Finds the minutes that have waited too long for the chair's approval or for a signature, for reminders. */
+@Component
+public class UnsignedMinutes {
+
+    private static final int WORKING_DAYS = 10;
+
+    public record Late(UUID id, LocalDate due) {}
+
+    private final JdbcClient jdbc;
+    private final MinutesTable table;
+    private final MinutesOnAgenda agenda;
+    private final MinutesDraftService drafts;
+    private final WorkingDays days;
+    private final CommunityCalendar calendar;
+
+    UnsignedMinutes(
+            JdbcClient jdbc,
+            MinutesTable table,
+            MinutesOnAgenda agenda,
+            MinutesDraftService drafts,
+            WorkingDays days,
+            CommunityCalendar calendar) {
+        this.jdbc = jdbc;
+        this.table = table;
+        this.agenda = agenda;
+        this.drafts = drafts;
+        this.days = days;
+        this.calendar = calendar;
+    }
+
+    public List<Late> late() {
+        List<UUID> unsigned = jdbc.sql("SELECT id FROM council_minutes WHERE status <> 'SIGNED'")
+                .query((row, n) -> row.getObject(1, UUID.class))
+                .list();
+        return table.all(unsigned).stream()
+                .filter(it -> due(it).isBefore(calendar.today()) && canProceed(it))
+                .map(it -> new Late(it.id(), due(it)))
+                .toList();
+    }
+
+    private LocalDate due(Minutes minutes) {
+        Minutes.Approval approval = minutes.approval();
+        return days.plus(calendar.dayOf(approval == null ? minutes.draftedAt() : approval.at()), WORKING_DAYS);
+    }
+
+    /** A draft is not late while it waits for a session or for the members' comments. */
+    private boolean canProceed(Minutes minutes) {
+        return minutes.status() != MinutesStatus.DRAFT
+                || agenda.alone(minutes)
+                        .and(drafts.commentsSettled(minutes, false))
+                        .isGranted();
+    }
+}

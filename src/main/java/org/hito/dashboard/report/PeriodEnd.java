@@ -1,0 +1,48 @@
+package org.hito.dashboard.report;
+
+import java.time.Instant;
+import java.time.LocalTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.RequestCache;
+import org.hito.platform.past.AsOfReader;
+import org.springframework.stereotype.Component;
+
+/** Reads the records as they were stored at the end of a report's period. */
+@Component
+public class PeriodEnd {
+
+    private final AsOfReader asOf;
+    private final CommunityCalendar calendar;
+
+    PeriodEnd(AsOfReader asOf, CommunityCalendar calendar) {
+        this.asOf = asOf;
+        this.calendar = calendar;
+    }
+
+    boolean isPast(ReportPeriod period) {
+        return period.to().isBefore(calendar.today());
+    }
+
+    /** Empty if the period ends today, or before Hito began to keep earlier states. */
+    <T> Optional<T> read(ReportPeriod period, Supplier<T> work) {
+        Instant end = calendar.at(period.to().plusDays(1), LocalTime.MIDNIGHT).minusMillis(1);
+        if (!isPast(period)
+                || RequestCache.read(new HistoryStart(), asOf::historyStart).isAfter(end)) {
+            return Optional.empty();
+        }
+        List<T> result = new ArrayList<>();
+        asOf.read(end, () -> result.add(work.get()));
+        return result.stream().findFirst();
+    }
+
+    private record HistoryStart() {}
+
+    /** Reads the current records where {@link #read} has none. */
+    public <T> T readOrToday(ReportPeriod period, Supplier<T> work) {
+        return read(period, work).orElseGet(work);
+    }
+}

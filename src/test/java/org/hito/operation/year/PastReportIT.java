@@ -1,0 +1,107 @@
+package org.hito.operation.year;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.time.LocalDate;
+import java.util.Map;
+import org.apache.pdfbox.Loader;
+import org.apache.pdfbox.pdmodel.PDDocument;
+import org.apache.pdfbox.text.PDFTextStripper;
+import org.dhatim.fastexcel.reader.ReadableWorkbook;
+import org.dhatim.fastexcel.reader.Sheet;
+import org.hito.council.rule.Vote;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
+import org.hito.testing.HitoTest;
+import org.junit.jupiter.api.Test;
+import org.springframework.test.web.servlet.assertj.MockMvcTester;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Tests that the management report of a past period is about that period, whatever has happened since. */
+@HitoTest
+@AtDepth(Depth.CI)
+class PastReportIT extends YearTestBase {
+
+    @Test
+    void theReportOfAYearDoesNotChangeWithTheWorkOfTheNext() throws IOException {
+        LocalDate december = LocalDate.of(year, 12, 10);
+        moveTo(december);
+        String pledge = pledge(90, december);
+        move(pledge, "receipts", 50, december, Map.of());
+        LocalDate january = LocalDate.of(year + 1, 1, 15);
+        moveTo(january);
+        move(pledge, "spendings", 20, december, Map.of());
+        send(200, home + "/years/" + year + "/actions/" + actionId(0), Map.of("progress", 100));
+        String before = workbook(year);
+        assertThat(before).contains("Feria", "Aporte");
+        assertThat(pdf(year))
+                .contains(
+                        "Acciones cumplidas en " + year + ": 1 de 3",
+                        "Operación COP 90.000.000 40.000.000 0 50.000.000 20.000.000 30.000.000");
+
+        reportYear();
+        assertThat(creation.openRound(stage).item().text()).contains("recibió 50.000.000 COP, ejecutó 20.000.000 COP");
+        assertThat(page(creation.openRound(stage).item().papers().get(0).href()))
+                .contains("30.000.000");
+        creation.council(stage, Vote.APPROVE);
+        plan(action("Congreso", year + 1, 5));
+        creation.council(stage, Vote.APPROVE);
+        LocalDate march = LocalDate.of(year + 1, 3, 20);
+        moveTo(march);
+        move(pledge, "receipts", 10, march, Map.of());
+        send(
+                200,
+                "/contributions/" + pledge + "/refunds",
+                Map.of("amount", 5_000_000, "day", march, "grounds", "Sobró"));
+        send(200, "/contributions/" + pledge + "/write-off", Map.of("amount", 10_000_000, "grounds", "No llegará"));
+        send(
+                200,
+                "/contributions/" + pledge + "/reschedule",
+                Map.of("due", march.plusMonths(1), "grounds", "Se aplazó"));
+        pledge(7, march);
+
+        assertThat(workbook(year)).isEqualTo(before);
+        assertThat(page("/reports?period=" + year)).contains("1 de 3");
+        assertThat(pdf(year + 1)).contains("Congreso", "30.000.000 5.000.000 0 35.000.000");
+    }
+
+    @Test
+    void aQuarterHasTheProgressOfItsReportAndNoLaterProgress() throws IOException {
+        moveTo(LocalDate.of(year, 10, 8));
+        creation.workOn(stage, "report-quarter", data -> ((ObjectNode) data.at("/actions/0")).put("progress", 100));
+        send(200, home + "/years/" + year + "/actions/" + actionId(1), Map.of("progress", 100));
+
+        assertThat(pdf(year + "-Q3")).contains("Acciones cumplidas en " + year + ": 1 de 3");
+    }
+
+    private String workbook(int period) throws IOException {
+        StringBuilder text = new StringBuilder();
+        try (ReadableWorkbook workbook = new ReadableWorkbook(new ByteArrayInputStream(report("xlsx", period)))) {
+            for (Sheet sheet : workbook.getSheets().toList()) {
+                sheet.read().forEach(row -> text.append(row.stream()
+                                .map(it -> it == null ? "" : it.getText())
+                                .toList())
+                        .append('\n'));
+            }
+        }
+        return text.toString();
+    }
+
+    private String pdf(Object period) throws IOException {
+        try (PDDocument pdf = Loader.loadPDF(report("pdf", period))) {
+            return new PDFTextStripper().getText(pdf).replaceAll("\\s+", " ");
+        }
+    }
+
+    private byte[] report(String format, Object period) {
+        return MockMvcTester.create(mvc)
+                .get()
+                .uri("/api/portfolio/report?format={format}&period={period}", format, period)
+                .with(as.person(stage.director()))
+                .exchange()
+                .getResponse()
+                .getContentAsByteArray();
+    }
+}

@@ -1,0 +1,134 @@
+package org.hito.operation.year;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.hito.audit.AuditStream;
+import org.hito.finance.ledger.ExpenseActions;
+import org.hito.identity.People;
+import org.hito.identity.PersonView;
+import org.hito.platform.StateConflict;
+import org.hito.testing.Answer;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
+import org.hito.testing.HitoTest;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.test.web.servlet.request.MockMvcRequestBuilders;
+import tools.jackson.databind.JsonNode;
+
+/** Tests that expenses count towards the action that they name, and that actions pass on when their owner leaves. */
+@HitoTest
+@AtDepth(Depth.CI)
+class PlanSpendingIT extends YearTestBase {
+
+    @Autowired
+    People people;
+
+    private String pledge;
+    private LocalDate today;
+
+    @BeforeEach
+    void receiveMoney() {
+        today = LocalDate.of(year, 9, 1);
+        moveTo(today);
+        pledge = pledge(90, today);
+        move(pledge, "receipts", 90, today, Map.of());
+    }
+
+    @Test
+    void theCouncilSeesTheTotalOfAnActionOnlyFromItsSecondExpense() {
+        move(pledge, "spendings", 7, today, Map.of("action", actionId(0)));
+        assertThat(spent(year(year))).containsExactly("7000000", "0", "0");
+        assertThat(spent(readByCouncil())).containsExactly("null", "0", "0");
+
+        String other = move(pledge, "spendings", 5, today, Map.of("concept", "Stand"))
+                .at("/movements/2/id")
+                .asString();
+        send(
+                200,
+                "/records/movement/" + other + "/correct",
+                Map.of("data", Map.of("action", actionId(0)), "grounds", "Era de la feria"));
+        assertThat(spent(readByCouncil())).containsExactly("12000000", "0", "0");
+        assertThat(page(home + "/years")).contains("12.000.000 COP");
+        assertThat(records.in(Set.of(AuditStream.initiative(stage.initiative())), Set.of("expense")))
+                .isEmpty();
+
+        send(201, home + "/years", Map.of("year", year + 1));
+        assertThat(beans.getBean(PlanDraft.class)
+                        .of(UUID.fromString(
+                                read(home + "/years").at("/items/0/id").asString()))
+                        .get(0)
+                        .money())
+                .isEqualByComparingTo("48000000");
+    }
+
+    @Test
+    void anActionWithExpensesIsDroppedAndNotAnnulled() {
+        String added = send(201, home + "/actions", Map.of("data", action("Taller", year, 1)))
+                .path("id")
+                .asString();
+        move(pledge, "spendings", 1, today, Map.of("action", added));
+
+        assertThat(send(409, "/records/action/" + added + "/annul", GROUNDS)
+                        .path("detail")
+                        .asString())
+                .contains("Retírela");
+        send(204, home + "/years/" + year + "/actions/" + added + "/drop", GROUNDS);
+        assertThat(year(year).at("/dropped/0/spent").asLong()).isEqualTo(1_000_000);
+    }
+
+    @Test
+    void aFileNamesAnActionAsPeopleWriteIt() {
+        ExpenseActions actions = beans.getBean(ExpenseActions.class);
+
+        assertThat(actions.named(stage.initiative(), " MISION", today)).hasToString(actionId(1));
+        assertThatThrownBy(() -> actions.named(stage.initiative(), "Congreso", today))
+                .isInstanceOf(StateConflict.class);
+    }
+
+    @Test
+    void theActionsOfSomebodyWhoLeavesGoToTheDirectorWhoIsAsked() {
+        PersonView leaver = people.find(creation.member(stage, "PROFESSIONAL")).orElseThrow();
+        send(
+                200,
+                "/records/action/" + actionId(1) + "/correct",
+                Map.of("data", Map.of("owner", leaver.displayName()), "grounds", "La asume"));
+
+        Answer.of(
+                mvc,
+                204,
+                MockMvcRequestBuilders.delete("/api" + home + "/team/" + leaver.username())
+                        .with(as.person(stage.director())));
+
+        assertThat(year(year).path("actions").findValuesAsString("owner"))
+                .containsExactly(
+                        "Ana", people.find(stage.director()).orElseThrow().displayName(), "Ana");
+        assertThat(openTodos()).singleElement().asString().contains("• Misión");
+    }
+
+    private JsonNode readByCouncil() {
+        UUID member = jdbc.sql(
+                        "SELECT holder FROM council_tenure t JOIN council_seat s ON s.id = t.seat JOIN initiative i ON i.body = s.body WHERE i.id = ? AND until IS NULL LIMIT 1")
+                .param(stage.initiative())
+                .query(UUID.class)
+                .single();
+        return JSON.readTree(Answer.of(
+                mvc,
+                200,
+                MockMvcRequestBuilders.get("/api" + home + "/years/" + year).with(as.person(member))));
+    }
+
+    private static List<String> spent(JsonNode plan) {
+        return plan.path("actions")
+                .valueStream()
+                .map(it -> it.path("spent").toString())
+                .toList();
+    }
+}
