@@ -79,7 +79,7 @@ class OverdueNotification implements NotificationKind {
 
     @Override
     public int order() {
-        return 16;
+        return 75;
     }
 
     @Override

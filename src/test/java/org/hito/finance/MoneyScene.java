@@ -58,10 +58,15 @@ public final class MoneyScene {
     private final ApplicationContext beans;
 
     public MoneyScene(ApplicationContext beans) {
+        this(beans, beans.getBean(CreationScene.class).registered());
+    }
+
+    /** For an initiative that exists. */
+    public MoneyScene(ApplicationContext beans, Stage stage) {
         this.beans = beans;
         this.scene = beans.getBean(CreationScene.class);
         this.api = new Api(beans.getBean(MockMvc.class), beans.getBean(As.class));
-        this.stage = scene.registered();
+        this.stage = stage;
         this.today = beans.getBean(CommunityCalendar.class).today();
     }
 

@@ -58,7 +58,8 @@ class NotificationWebTest {
         assertThat(JsonPath.<String>read(before, "$.language")).isEqualTo("es");
         assertThat(JsonPath.<List<String>>read(before, "$.kinds[*].kind"))
                 .startsWith("TASK", "TASK_LATE", "ROUND_OPENED", "ROUND_CLOSING", "ROUND_CLOSED");
-        assertThat(JsonPath.<List<String>>read(before, "$.kinds[*].frequency")).containsOnly("AT_ONCE");
+        assertThat(JsonPath.<List<String>>read(before, "$.kinds[?(@.frequency != 'AT_ONCE')].kind"))
+                .containsExactly("OVERDUE");
 
         String after = ok(put("/api/me/notifications")
                 .contentType(MediaType.APPLICATION_JSON)
@@ -68,8 +69,9 @@ class NotificationWebTest {
         assertThat(JsonPath.<List<String>>read(after, "$.kinds[?(@.kind=='TASK')].frequency"))
                 .containsExactly("DAILY");
         assertThat(JsonPath.<List<String>>read(
-                        ok(get("/api/me/notifications").with(as.person("director"))), "$.kinds[*].frequency"))
-                .containsOnly("AT_ONCE");
+                        ok(get("/api/me/notifications").with(as.person("director"))),
+                        "$.kinds[?(@.frequency != 'AT_ONCE')].kind"))
+                .containsExactly("OVERDUE");
     }
 
     @Test

@@ -7,6 +7,7 @@ import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.dashboard.status.Health.Money;
 import org.hito.dashboard.timeline.Timeline;
@@ -79,10 +80,19 @@ public class FundingTables {
                         it.closing(),
                         unfunded ? it.unfunded() : null));
         return text.table(
-                text.get("funding.cash", String.valueOf(year)),
-                CASH,
-                rows,
-                rows.isEmpty() ? "" : text.get("funding.cash.note"));
+                text.get("funding.cash", String.valueOf(year)), CASH, rows, rows.isEmpty() ? "" : cashNote(cash));
+    }
+
+    private String cashNote(List<PeriodCash> cash) {
+        return Stream.concat(
+                        Stream.of(text.get("funding.cash.note")),
+                        cash.stream()
+                                .filter(it -> it.refunded().signum() > 0)
+                                .map(it -> text.get(
+                                        it.projects() ? "funding.cash.refunded.projects" : "funding.cash.refunded",
+                                        text.format(it.refunded()),
+                                        it.currency())))
+                .collect(Collectors.joining(" "));
     }
 
     /** Leaves out the currencies whose figures are all zero. */

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What initiatives achieved in a report's period.
  *
- * @param indicators those that have a reading
+ * @param indicators also those without a current measurement
  * @param actions those of approved plans
  */
 public record PeriodResults(
@@ -24,9 +24,7 @@ public record PeriodResults(
                 indicators.stream()
                         .filter(it -> it.reading() == Reading.ON_COURSE)
                         .count(),
-                indicators.stream()
-                        .filter(it -> it.reading() != Reading.NO_DATA)
-                        .count(),
+                indicators.size(),
                 plan.stream().filter(YearAction::done).count(),
                 plan.size(),
                 projectsDelivered);

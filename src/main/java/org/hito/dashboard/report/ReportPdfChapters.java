@@ -40,7 +40,7 @@ class ReportPdfChapters {
             ReportSection.PENDING,
             ReportSection.DECISIONS);
 
-    /** A report on more initiatives has no charts, because their images would exhaust the memory. */
+    /** A report on more initiatives has no charts, whose images would exhaust the memory, and no details of each year. */
     private static final int MAX_CHARTED = 30;
 
     private final ReportRows content;
@@ -51,6 +51,7 @@ class ReportPdfChapters {
     private final CommunityProfile community;
     private final Amounts amounts;
     private final FundingTables funding;
+    private final YearTables yearTables;
 
     ReportPdfChapters(
             ReportRows content,
@@ -60,7 +61,8 @@ class ReportPdfChapters {
             MilestoneSlippage milestoneSlippage,
             CommunityProfile community,
             Amounts amounts,
-            FundingTables funding) {
+            FundingTables funding,
+            YearTables yearTables) {
         this.content = content;
         this.achievements = achievements;
         this.figures = figures;
@@ -69,6 +71,7 @@ class ReportPdfChapters {
         this.community = community;
         this.amounts = amounts;
         this.funding = funding;
+        this.yearTables = yearTables;
     }
 
     List<ReportPdfPart> of(Report report) {
@@ -137,12 +140,12 @@ class ReportPdfChapters {
                         funding.cash(report.period().year(), chapter.funds().cash()));
             case MONEY ->
                 Stream.of(funding.totals(title, section, chapter.line().money()));
-            default ->
-                Stream.of(text.table(
-                        title,
-                        section.columns(),
-                        content.of(section, chapter),
-                        section == ReportSection.PLAN ? planNote(chapter) : ""));
+            case PLAN ->
+                Stream.concat(
+                        Stream.of(
+                                text.table(title, section.columns(), content.of(section, chapter), planNote(chapter))),
+                        report.chapters().size() > MAX_CHARTED ? Stream.empty() : yearTables.of(chapter).stream());
+            default -> Stream.of(text.table(title, section.columns(), content.of(section, chapter), ""));
         };
     }
 

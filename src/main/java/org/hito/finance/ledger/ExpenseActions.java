@@ -86,22 +86,22 @@ public class ExpenseActions {
                 .list();
     }
 
-    /** By action. An action without an expense in pesos is left out. */
-    public Map<UUID, ActionTotal> totals(UUID initiative) {
-        return RequestCache.read(new Totals(initiative), () -> jdbc
+    /** By action, up to and including a day. An action without an expense in pesos is left out. */
+    public Map<UUID, ActionTotal> totals(UUID initiative, LocalDate day) {
+        return RequestCache.read(new Totals(initiative, day), () -> jdbc
                 .sql(
                         """
                         SELECT action, sum(amount) AS amount, count(*) AS entries FROM finance_movement
-                        WHERE initiative = ? AND action IS NOT NULL AND currency = ? GROUP BY action
+                        WHERE initiative = ? AND action IS NOT NULL AND currency = ? AND day <= ? GROUP BY action
                         """)
-                .params(initiative, Spendings.CURRENCY)
+                .params(initiative, Spendings.CURRENCY, day)
                 .query(Rows.of(ActionTotal.class))
                 .list()
                 .stream()
                 .collect(Collectors.toMap(ActionTotal::action, it -> it)));
     }
 
-    private record Totals(UUID initiative) {}
+    private record Totals(UUID initiative, LocalDate day) {}
 
     /** Annulled expenses count, because they stay on record with their action. */
     public boolean isNamed(UUID action) {

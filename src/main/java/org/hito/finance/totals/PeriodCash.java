@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param overdue the outstanding part of all pledges that are past their due date, of whichever year
  * @param received less refunds
+ * @param refunded including what was transferred to another contribution
  * @param unfunded the expenses of projects that no receipt has covered by the end of the period
  */
 public record PeriodCash(
@@ -28,6 +29,7 @@ public record PeriodCash(
         BigDecimal overdue,
         BigDecimal opening,
         BigDecimal received,
+        BigDecimal refunded,
         BigDecimal spent,
         BigDecimal closing,
         BigDecimal unfunded) {
@@ -65,6 +67,8 @@ public record PeriodCash(
                         .map(Contribution::outstanding)),
                 sum(net(toDate.stream().filter(earlier)).map(held)),
                 sum(within.stream().filter(MovementSum::receipt).map(MovementSum::amount)),
+                sum(within.stream().filter(MovementSum::refund).map(it -> it.amount()
+                        .negate())),
                 sum(within.stream().filter(it -> !it.receipt()).map(MovementSum::amount)),
                 sum(net(toDate.stream()).map(held)),
                 sum(net(toDate.stream()).map(it -> held.apply(it).subtract(it))));
@@ -77,9 +81,8 @@ public record PeriodCash(
         return List.copyOf(totals.values());
     }
 
-    /** In the order of the components. */
-    public List<BigDecimal> amounts() {
-        return List.of(pledged, overdue, opening, received, spent, closing, unfunded);
+    private List<BigDecimal> amounts() {
+        return List.of(pledged, overdue, opening, received, refunded, spent, closing, unfunded);
     }
 
     private PeriodCash plus(PeriodCash other) {
@@ -90,6 +93,7 @@ public record PeriodCash(
                 overdue.add(other.overdue),
                 opening.add(other.opening),
                 received.add(other.received),
+                refunded.add(other.refunded),
                 spent.add(other.spent),
                 closing.add(other.closing),
                 unfunded.add(other.unfunded));

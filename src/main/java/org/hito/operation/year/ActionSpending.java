@@ -1,6 +1,7 @@
 package org.hito.operation.year;
 
 import java.math.BigDecimal;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -21,9 +22,9 @@ class ActionSpending {
     }
 
     /** @param readsExpenses false for councils and advisers, from whom the total of a single expense is withheld */
-    List<YearAction> of(OperatingYear year, List<YearAction> actions, boolean readsExpenses) {
+    List<YearAction> of(OperatingYear year, List<YearAction> actions, LocalDate until, boolean readsExpenses) {
         Map<UUID, ExpenseActions.ActionTotal> totals =
-                year.approvedAt() == null || actions.isEmpty() ? Map.of() : expenses.totals(year.initiative());
+                year.approvedAt() == null || actions.isEmpty() ? Map.of() : expenses.totals(year.initiative(), until);
         return actions.stream()
                 .map(it -> it.withSpent(spent(totals.get(it.id()), readsExpenses)))
                 .toList();

@@ -104,7 +104,7 @@ class ApprovedPlans {
                 pending);
     }
 
-    /** The changes, each with the last reason that the audit log has for adding it, for its cost or for dropping it. */
+    /** The changes, each with the last reason that the audit log has for adding or dropping it, or for changing its approved cost. */
     List<PlanChange> explained(OperatingYear year, PlanState state) {
         if (state.comparison().changes().isEmpty()) {
             return List.of();
@@ -113,6 +113,9 @@ class ApprovedPlans {
         logged(year, PlanActionAudit.ADDED, PlanActionAudit.DROPPED, PlanActionAudit.AMENDABLE.corrected())
                 .filter(it -> it.get("grounds") instanceof String grounds && !grounds.isBlank())
                 .filter(it -> it.containsKey(PlanActionAudit.COST) || it.get(PlanActionAudit.DROPPED_ON) != null)
+                .filter(it -> !(it.get(PlanActionAudit.COST) instanceof Map)
+                        || state.basis().costs().keySet().stream()
+                                .anyMatch(id -> id.toString().equals(it.get(PlanActionAudit.ID))))
                 .forEach(it -> reasons.putIfAbsent(
                         String.valueOf(it.get(PlanActionAudit.ID)), String.valueOf(it.get("grounds"))));
         return state.comparison().changes().stream()

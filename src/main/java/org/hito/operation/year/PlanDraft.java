@@ -13,6 +13,7 @@ import org.hito.operation.plan.PlanCarryOver;
 import org.hito.operation.plan.StrategicAxis;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.plan.YearActions;
+import org.hito.platform.CommunityCalendar;
 import org.hito.platform.WorkingDays;
 import org.hito.workflow.task.FormEntries;
 import org.springframework.stereotype.Component;
@@ -35,6 +36,7 @@ public class PlanDraft {
     private final YearSubmissionTexts text;
     private final WorkingDays calendar;
     private final ActionSpending spending;
+    private final CommunityCalendar dates;
 
     PlanDraft(
             OperatingYearRepository operatingYearRepository,
@@ -45,7 +47,8 @@ public class PlanDraft {
             People people,
             YearSubmissionTexts text,
             WorkingDays calendar,
-            ActionSpending spending) {
+            ActionSpending spending,
+            CommunityCalendar dates) {
         this.operatingYearRepository = operatingYearRepository;
         this.actions = actions;
         this.read = read;
@@ -55,6 +58,7 @@ public class PlanDraft {
         this.text = text;
         this.calendar = calendar;
         this.spending = spending;
+        this.dates = dates;
     }
 
     public List<YearAction> of(UUID id) {
@@ -70,7 +74,8 @@ public class PlanDraft {
     }
 
     private List<YearAction> carriedOver(OperatingYear operatingYear, OperatingYear before) {
-        List<YearAction> draft = new ArrayList<>(PlanCarryOver.of(spending.of(before, actions.of(before.id()), true)));
+        List<YearAction> draft =
+                new ArrayList<>(PlanCarryOver.of(spending.of(before, actions.of(before.id()), dates.today(), true)));
         String director = people.find(
                         initiatives.get(operatingYear.initiative()).director())
                 .map(PersonView::displayName)

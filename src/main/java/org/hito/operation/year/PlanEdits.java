@@ -50,6 +50,16 @@ class PlanEdits {
         }
     }
 
+    /** Asks about an action of a new plan that alone costs more than the whole plan of the year before. */
+    void checkNextPlan(OperatingYear before, List<YearAction> plan) {
+        BigDecimal budget =
+                actions.of(before.id()).stream().map(PlanComparison::cost).reduce(BigDecimal.ZERO, BigDecimal::add);
+        plan.stream()
+                .filter(it -> budget.signum() > 0 && PlanComparison.cost(it).compareTo(budget) > 0)
+                .forEach(it -> warnings.raise(
+                        "PLAN_COST", it.name(), amounts.of(PlanComparison.cost(it), "COP"), amounts.of(budget, "COP")));
+    }
+
     /** Frees the actions that wait for one that is about to leave the plan. */
     void release(OperatingYear year, UUID leaving) {
         List<YearAction> plan = actions.of(year.id());

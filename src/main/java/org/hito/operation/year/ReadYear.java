@@ -72,15 +72,20 @@ public class ReadYear {
     }
 
     public YearView of(OperatingYear operatingYear) {
-        return of(operatingYear, team.readsConfidential(operatingYear.initiative()));
+        return spentUntil(operatingYear, calendar.today());
+    }
+
+    /** With the expenses up to and including a day. */
+    public YearView spentUntil(OperatingYear operatingYear, LocalDate day) {
+        return of(operatingYear, day, team.readsConfidential(operatingYear.initiative()));
     }
 
     /** The year as any council member may read it. */
     YearView forCouncil(OperatingYear operatingYear) {
-        return of(operatingYear, false);
+        return of(operatingYear, calendar.today(), false);
     }
 
-    private YearView of(OperatingYear operatingYear, boolean readsExpenses) {
+    private YearView of(OperatingYear operatingYear, LocalDate until, boolean readsExpenses) {
         List<FormEntry> formEntries = entries.about(operatingYear.id().toString());
         // A year that is still under way has a report only if it was recalled.
         JsonNode report = operatingYear.status() == YearStatus.APPROVED ? null : newest(formEntries, "report-year");
@@ -89,7 +94,7 @@ public class ReadYear {
         return new YearView(
                 operatingYear.number(),
                 operatingYear.goal(),
-                spending.of(operatingYear, actions.of(operatingYear.id()), readsExpenses),
+                spending.of(operatingYear, actions.of(operatingYear.id()), until, readsExpenses),
                 quarters(operatingYear, formEntries),
                 factors(newest(formEntries, "review-factors")),
                 evaluation,
@@ -101,7 +106,7 @@ public class ReadYear {
                 plan.comparison().currentBudget(),
                 plan.amendment(),
                 plans.explained(operatingYear, plan),
-                spending.of(operatingYear, actions.dropped(operatingYear.id()), readsExpenses),
+                spending.of(operatingYear, actions.dropped(operatingYear.id()), until, readsExpenses),
                 null,
                 ownSteps(operatingYear, formEntries));
     }

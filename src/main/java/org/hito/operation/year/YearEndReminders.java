@@ -6,6 +6,7 @@ import java.time.Month;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -141,7 +142,28 @@ class YearEndReminders {
                     if (!left.isEmpty()) {
                         raise("unfinished", before, year, left);
                     }
+                    askAboutFinished(before, year);
                 });
+    }
+
+    /** A plan that was made ahead may continue an action that was finished in the last weeks of the old year. */
+    private void askAboutFinished(OperatingYear before, OperatingYear year) {
+        List<YearAction> open =
+                actions.of(year.id()).stream().filter(it -> !it.done()).toList();
+        Set<UUID> repeated = ActionsContinued.match(
+                        actions.of(before.id()).stream()
+                                .filter(YearAction::done)
+                                .toList(),
+                        open)
+                .predecessors()
+                .keySet();
+        String names = open.stream()
+                .filter(it -> repeated.contains(it.id()))
+                .map(it -> "• " + it.name())
+                .collect(Collectors.joining("\n"));
+        if (!names.isEmpty()) {
+            raise("finished", before, year, names);
+        }
     }
 
     /** A plan that is written after the old year has closed starts with its remarks and weak factors, and needs no to-do. */

@@ -38,6 +38,7 @@ public class YearLifecycle {
     private final Clock clock;
     private final ApplicationEventPublisher events;
     private final YearEndReminders reminders;
+    private final PlanEdits edits;
 
     YearLifecycle(
             OperatingYearRepository operatingYearRepository,
@@ -49,7 +50,8 @@ public class YearLifecycle {
             AuditLog auditLog,
             Clock clock,
             ApplicationEventPublisher events,
-            YearEndReminders reminders) {
+            YearEndReminders reminders,
+            PlanEdits edits) {
         this.operatingYearRepository = operatingYearRepository;
         this.actions = actions;
         this.start = start;
@@ -60,6 +62,7 @@ public class YearLifecycle {
         this.clock = clock;
         this.events = events;
         this.reminders = reminders;
+        this.edits = edits;
     }
 
     /** An action carried over from the previous year keeps its progress. Actions are matched by name. */
@@ -78,6 +81,7 @@ public class YearLifecycle {
         List<YearAction> plan = planned.stream()
                 .map(it -> it.progressed(before.getOrDefault(it.name(), 0), null))
                 .toList();
+        operatingYearRepository.before(operatingYear).ifPresent(it -> edits.checkNextPlan(it, plan));
         actions.plan(id, plan);
         replaced.forEach(it -> auditLog.record(PlanActionAudit.about(operatingYear, PlanActionAudit.REMOVED, it)));
         plan.forEach(it -> auditLog.record(PlanActionAudit.added(operatingYear, PlanActionAudit.PLANNED, it)));

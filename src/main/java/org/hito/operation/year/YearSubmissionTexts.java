@@ -48,6 +48,7 @@ class YearSubmissionTexts implements TitleTemplates {
                 "operation.item.more",
                 "operation.item.done",
                 "operation.item.outcomes",
+                "operation.item.cost",
                 "operation.item.money",
                 "operation.item.money.projects",
                 "operation.item.budget",
@@ -95,6 +96,9 @@ class YearSubmissionTexts implements TitleTemplates {
                 .forEach(lines::add);
         if (year.actions().size() > ACTIONS) {
             lines.add(say("operation.item.more", year.actions().size() - ACTIONS));
+        }
+        if (year.currentBudget() != null && year.currentBudget().signum() > 0) {
+            lines.add(say("operation.item.cost", pesos(year.currentBudget())));
         }
         return String.join("\n", lines);
     }

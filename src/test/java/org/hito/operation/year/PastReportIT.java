@@ -12,6 +12,7 @@ import org.apache.pdfbox.text.PDFTextStripper;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.dhatim.fastexcel.reader.Sheet;
 import org.hito.council.rule.Vote;
+import org.hito.finance.MoneyScene;
 import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
@@ -30,12 +31,14 @@ class PastReportIT extends YearTestBase {
         moveTo(december);
         String pledge = pledge(90, december);
         move(pledge, "receipts", 50, december, Map.of());
+        MoneyScene money = new MoneyScene(beans, stage);
+        String project = money.project();
         LocalDate january = LocalDate.of(year + 1, 1, 15);
         moveTo(january);
         move(pledge, "spendings", 20, december, Map.of());
         send(200, home + "/years/" + year + "/actions/" + actionId(0), Map.of("progress", 100));
         String before = workbook(year);
-        assertThat(before).contains("Feria", "Aporte");
+        assertThat(before).contains("Feria", "Marca");
         assertThat(pdf(year))
                 .contains(
                         "Acciones cumplidas en " + year + ": 1 de 3",
@@ -61,8 +64,12 @@ class PastReportIT extends YearTestBase {
                 "/contributions/" + pledge + "/reschedule",
                 Map.of("due", march.plusMonths(1), "grounds", "Se aplazó"));
         pledge(7, march);
+        money.spendShared(project, 9, "spentOn", march);
+        send(200, "/projects/" + project + "/cancel", GROUNDS);
+        money.project();
 
         assertThat(workbook(year)).isEqualTo(before);
+        assertThat(pdf(year)).contains("Lecciones aprendidas", "Feria 60.000.000 60.000.000 0");
         assertThat(page("/reports?period=" + year)).contains("1 de 3");
         assertThat(pdf(year + 1)).contains("Congreso", "30.000.000 5.000.000 0 35.000.000");
     }

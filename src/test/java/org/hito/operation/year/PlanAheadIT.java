@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.hito.council.rule.Vote;
+import org.hito.finance.MoneyScene;
 import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
@@ -25,6 +27,45 @@ class PlanAheadIT extends YearTestBase {
 
     @Autowired
     RunningYears running;
+
+    @Test
+    void anActionThatWasFinishedAfterThePlanWasApprovedGivesATodo() {
+        moveTo(LocalDate.of(year, 11, 3));
+        send(201, home + "/years", Map.of("year", year + 1));
+        plan(action("Feria", year + 1, 15), action("Misión", year + 1, 40), action("Boletín", year + 1, 0));
+        assertThat(creation.openRound(stage).item().text()).contains("El plan cuesta 55.000.000 COP");
+        creation.council(stage, Vote.APPROVE);
+        send(200, home + "/years/" + year + "/actions/" + actionId(0), Map.of("progress", 100));
+
+        moveTo(LocalDate.of(year + 1, 1, 2));
+        reminders.remind();
+
+        assertThat(openTodos())
+                .singleElement()
+                .asString()
+                .contains("ya terminaron", "• Feria")
+                .doesNotContain("Misión");
+    }
+
+    @Test
+    void anActionThatCostsMoreThanTheWholeLastPlanGetsAQuestion() {
+        moveTo(LocalDate.of(year, 11, 3));
+        send(201, home + "/years", Map.of("year", year + 1));
+        String task = creation.open(stage).stream()
+                .filter(it -> it.form().equals("plan-year"))
+                .findFirst()
+                .orElseThrow()
+                .id();
+
+        List<Object> fields = new ArrayList<>(List.of("goal", "Exportar"));
+        action("Feria", year + 1, 730)
+                .forEach((key, value) ->
+                        fields.addAll(List.of("actions[0]." + key, key.equals("money") ? "730 millones" : value)));
+
+        assertThat(new MoneyScene(beans, stage).send(200, "/tasks/" + task, fields.toArray()))
+                .contains("«Feria» cuesta 730.000.000 COP");
+        assertThat(year(year + 1).path("actions")).isEmpty();
+    }
 
     @Test
     void thePlanWaitsForJanuaryAndTheOldYearEndsBesideIt() {

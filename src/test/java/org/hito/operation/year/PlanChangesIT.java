@@ -2,6 +2,7 @@ package org.hito.operation.year;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -20,7 +21,9 @@ class PlanChangesIT extends YearTestBase {
 
     @Test
     void aMistypedActionGetsAQuestionAndCanBeCorrectedOrAnnulled() {
-        JsonNode added = send(201, home + "/actions", Map.of("data", action("Tayer", year, 450)));
+        Map<String, Object> typed = new HashMap<>(action("Tayer", year, 450));
+        typed.put("grounds", "Lo pidieron las empresas");
+        JsonNode added = send(201, home + "/actions", Map.of("data", typed));
         String record = "/records/action/" + added.path("id").asString();
         assertThat(added.at("/warnings/0/code").asString()).isEqualTo("ACTION_COST");
         assertThat(budget()).isEqualTo("100 550 NEEDED");
@@ -30,7 +33,7 @@ class PlanChangesIT extends YearTestBase {
 
         assertThat(budget()).isEqualTo("100 104 WITHIN_TOLERANCE");
         assertThat(openTodos()).isEmpty();
-        assertThat(page(home + "/years")).contains("Taller", "Beto", "Agregada: Cambió el mercado");
+        assertThat(page(home + "/years")).contains("Taller", "Beto", "Agregada: Lo pidieron las empresas");
         assertThat(page(record + "/correct")).contains("Beto");
         recordsMatchTheAuditLog();
         send(409, "/records/action/" + actionId(0) + "/annul", GROUNDS);

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
+import org.hito.finance.MoneyScene;
 import org.hito.finance.ledger.ExpenseActions;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
@@ -48,9 +49,7 @@ class PlanSpendingIT extends YearTestBase {
         assertThat(spent(year(year))).containsExactly("7000000", "0", "0");
         assertThat(spent(readByCouncil())).containsExactly("null", "0", "0");
 
-        String other = move(pledge, "spendings", 5, today, Map.of("concept", "Stand"))
-                .at("/movements/2/id")
-                .asString();
+        String other = new MoneyScene(beans, stage).spend(pledge, 5_000_000);
         send(
                 200,
                 "/records/movement/" + other + "/correct",

@@ -176,7 +176,8 @@ class IssuedStatementTest {
     void theButtonIssuesTheChosenContributions() {
         String chosen = pledge(funder, "INITIATIVE");
         String left = pledge(funder, "INITIATIVE");
-        assertThat(money.page(path + "?contribution=" + chosen + "&to=" + past)).contains("Emitir este");
+        assertThat(money.page(path + "s/new?contribution=" + chosen + "&to=" + past))
+                .contains("Emitir este");
         money.send(302, path + "s", "contribution", chosen, "from", past, "to", money.today.plusYears(1));
         money.receive(left, 5, "day", past);
 
@@ -189,6 +190,19 @@ class IssuedStatementTest {
                 .isTrue();
         money.post(400, "/api" + path + "s", Map.of("from", money.today.plusDays(1)));
         money.post(409, "/api" + path + "s", Map.of("to", money.today.minusYears(5)));
+    }
+
+    @Test
+    void issuingFirstShowsTheFunderThePeriodAndTheTotals() throws IOException {
+        String pledge = pledge(funder, "INITIATIVE");
+        money.receive(pledge, 4_500, "day", past);
+        money.receive(pledge, 700);
+
+        assertThat(money.page(path)).contains("formaction=\"" + path + "s/new\"");
+        assertThat(money.page(path + "s/new?to=" + past))
+                .contains(funder.path("name").asString(), "name=\"to\" value=\"" + past + "\"", ">4.500<")
+                .doesNotContain("5.200");
+        assertThat(DownloadedText.of(file(issue(Map.of()), "pdf"))).contains("Responsable:", "Firma, nombre y cargo");
     }
 
     @Test
