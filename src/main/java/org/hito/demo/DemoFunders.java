@@ -1,13 +1,17 @@
 package org.hito.demo;
 
+import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.demo.DatedActions.Action;
+import org.hito.finance.contribution.Contribution;
+import org.hito.finance.contribution.ContributionBalances;
 import org.hito.finance.contribution.Contributions;
 import org.hito.finance.contribution.RecordContribution;
 import org.hito.finance.contribution.RecordReceipt;
+import org.hito.finance.contribution.RefundContribution;
 import org.hito.finance.contribution.SpendContribution;
 import org.hito.project.money.RecordSpending;
 import org.hito.workflow.task.FormCommand;
@@ -15,6 +19,7 @@ import org.hito.workflow.task.FormCommands;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
+import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -36,12 +41,16 @@ class DemoFunders implements DemoFeature {
 
     record Step(LocalDate day, String by, Kind kind, @Nullable String funder, ObjectNode data) {}
 
+    /** The cash of a project that ended more recently is left for the visitor to refund. */
+    private static final int REFUND_DAYS_AGO = 12;
+
     private final DemoTexts texts;
     private final DemoActionRunner acts;
     private final DemoInitiatives initiatives;
     private final DemoProjects projects;
     private final Contributions contributions;
     private final FormCommands commands;
+    private final ContributionBalances balances;
 
     DemoFunders(
             DemoTexts texts,
@@ -49,21 +58,45 @@ class DemoFunders implements DemoFeature {
             DemoInitiatives initiatives,
             DemoProjects projects,
             Contributions contributions,
-            FormCommands commands) {
+            FormCommands commands,
+            ContributionBalances balances) {
         this.texts = texts;
         this.acts = acts;
         this.initiatives = initiatives;
         this.projects = projects;
         this.contributions = contributions;
         this.commands = commands;
+        this.balances = balances;
     }
 
     @Override
     public List<Action> acts(LocalDate today) {
-        return Stream.of(texts.read("funders.json", today, Sample[].class))
-                .flatMap(sample ->
-                        sample.steps().stream().map(it -> new Action(it.by(), it.day(), () -> play(sample, it))))
+        List<Sample> samples = List.of(texts.read("funders.json", today, Sample[].class));
+        return Stream.concat(
+                        samples.stream().flatMap(sample -> sample.steps().stream()
+                                .map(it -> new Action(it.by(), it.day(), () -> play(sample, it)))),
+                        Stream.of(new Action(
+                                "director",
+                                today.minusDays(REFUND_DAYS_AGO),
+                                () -> samples.forEach(this::refundIfEnded))))
                 .toList();
+    }
+
+    private void refundIfEnded(Sample sample) {
+        for (Contribution it :
+                contributions.ofProject(projects.named(initiatives.named(sample.initiative()), sample.project()))) {
+            BigDecimal left = balances.of(it).left();
+            if (it.ended() && it.cash() && left.signum() > 0) {
+                commands.submit(
+                        RefundContribution.class,
+                        it.id(),
+                        JsonNodeFactory.instance
+                                .objectNode()
+                                .put("day", acts.today().toString())
+                                .put("amount", left)
+                                .put("grounds", "Saldo sin ejecutar al terminar el proyecto"));
+            }
+        }
     }
 
     private void play(Sample sample, Step step) {

@@ -74,7 +74,14 @@ class RefundsTest {
         refund(422, pledge, 0, money.today);
         money.api.call(
                 403, money.member("SECRETARY"), "POST /api/contributions/" + pledge + "/refunds", body(1, money.today));
-        refund(200, pledge, 10, money.today.minusDays(9));
+        String entry = refund(200, pledge, 10, money.today.minusDays(9))
+                .at("/movements/1/id")
+                .asString();
+        money.api.call(
+                403,
+                money.member("SECRETARY"),
+                "POST /api/records/movement/" + entry + "/annul",
+                Map.of("grounds", "No va"));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package org.hito.dashboard.report;
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -37,6 +38,8 @@ class YearTables {
             account.add(ReportRows.row(text.get("operation.results"), evaluation.results()));
             account.add(ReportRows.row(text.get("operation.lessons"), evaluation.lessons()));
         }
+        // A chamber whose expenses name no action gets no column of zeros.
+        boolean spent = !BigDecimal.ZERO.equals(year.totalSpent());
         return List.of(
                 text.table(text.get("report.year", number), List.of("matter", "statement.detail"), account, ""),
                 text.table(
@@ -48,10 +51,13 @@ class YearTables {
                                 "operation.budget.spent"),
                         ReportRows.rows(
                                 year.budgetRows(),
-                                it -> ReportRows.row(it.name(), it.approved(), it.current(), it.spent())),
-                        text.get(
-                                year.totalSpent() == null
-                                        ? "operation.budget.withheld"
-                                        : "operation.budget.spent.note")));
+                                it -> ReportRows.row(
+                                        it.name(), it.approved(), it.current(), spent ? it.spent() : null)),
+                        spent
+                                ? text.get(
+                                        year.totalSpent() == null
+                                                ? "operation.budget.withheld"
+                                                : "operation.budget.spent.note")
+                                : ""));
     }
 }

@@ -158,7 +158,11 @@ class EntryCorrections implements Correctable<LedgerEntry> {
 
     @Override
     public Permission permission(LedgerEntry entry) {
-        return team.memberPermission(entry.initiative()).and(changes.permission(entry.initiative(), entry.day()));
+        Permission member = team.memberPermission(entry.initiative());
+        // A secretary records no refunds, and so changes none.
+        boolean refund = member.isGranted() && refunds.of(entry).isPresent();
+        return (refund ? team.permission(entry.initiative()) : member)
+                .and(changes.permission(entry.initiative(), entry.day()));
     }
 
     @Override

@@ -17,7 +17,7 @@ import org.springframework.core.annotation.Order;
         notice = "funding.refund.noted",
         may = "refund")
 @CommandForm(title = "funding.refund", flatBody = true)
-class RefundContribution implements FormCommand<Contribution, Contribution> {
+public class RefundContribution implements FormCommand<Contribution, Contribution> {
 
     private final Refunds refunds;
 

@@ -75,14 +75,17 @@ public class LedgerEntries {
     /** The other half of a transfer. */
     public Optional<LedgerEntry> counterpart(LedgerEntry entry) {
         return entry.receipt()
-                ? jdbc.sql("SELECT CASE WHEN id = :id THEN transfer_receipt ELSE id END FROM contribution_movement"
-                                + " WHERE transfer_receipt = :id OR (id = :id AND transfer_receipt IS NOT NULL)")
-                        .param("id", entry.id())
-                        .query(UUID.class)
-                        .optional()
+                ? RequestCache.read(new Counterpart(entry.id()), () -> jdbc.sql(
+                                        "SELECT CASE WHEN id = :id THEN transfer_receipt ELSE id END FROM contribution_movement"
+                                                + " WHERE transfer_receipt = :id OR (id = :id AND transfer_receipt IS NOT NULL)")
+                                .param("id", entry.id())
+                                .query(UUID.class)
+                                .optional())
                         .flatMap(this::find)
                 : Optional.empty();
     }
+
+    private record Counterpart(UUID id) {}
 
     /** The entries of these contributions and of these projects, newest first. */
     public List<LedgerEntry> of(Collection<UUID> contributions, Collection<UUID> projects) {

@@ -69,7 +69,7 @@ class PastReportIT extends YearTestBase {
         money.project();
 
         assertThat(workbook(year)).isEqualTo(before);
-        assertThat(pdf(year)).contains("Lecciones aprendidas", "Feria 60.000.000 60.000.000 0");
+        assertThat(pdf(year)).contains("Lecciones aprendidas", "Feria 60.000.000 60.000.000");
         assertThat(page("/reports?period=" + year)).contains("1 de 3");
         assertThat(pdf(year + 1)).contains("Congreso", "30.000.000 5.000.000 0 35.000.000");
     }
