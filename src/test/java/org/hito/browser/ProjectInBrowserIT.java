@@ -112,7 +112,7 @@ class ProjectInBrowserIT {
             director.page.fill("input[name=amount]", "2000000");
             director.press(PROPOSE);
             assertThat(director.path()).isEqualTo(project);
-            assertThat(director.text()).contains("Spent: COP 2,000,000", "Released, not spent: COP 3,000,000");
+            assertThat(director.text()).contains("Spent: COP 2,000,000", "Available to spend: COP 3,000,000");
             director.open("/projects").mustBeSound();
             director.open(project + "/history").mustBeSound();
             director.open(project + "/diagram").mustBeSound();

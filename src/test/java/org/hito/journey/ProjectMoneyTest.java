@@ -79,7 +79,7 @@ class ProjectMoneyTest extends ProjectJourney {
                 .contains("day-error")
                 .doesNotContain("spentOn");
         assertThat(project(id).at("/budget/spent").asInt()).isEqualTo(2_000_000);
-        assertThat(page("director", form)).contains("saldo 3.000.000 COP", "saldo 400.000 COP");
+        assertThat(page("director", form)).contains("saldo 400.000 COP · disponible para ejecutar 3.000.000 COP");
         client.post("auditor", "/api/initiatives/" + initiative + "/expenses", Map.of("data", Map.of()))
                 .must(403);
     }
@@ -191,7 +191,7 @@ class ProjectMoneyTest extends ProjectJourney {
                         "project.spending-refused 1200 BEYOND_RELEASED",
                         "project.spending-refused 33 FUNDS_FROZEN",
                         "actor.contribution-receipt-refused 44 FUNDS_FROZEN");
-        assertThat(refused.get(1).path("summary").asString()).contains("1.200", "saldo liberado en los pasos de etapa");
+        assertThat(refused.get(1).path("summary").asString()).contains("1.200", "lo disponible para ejecutar");
         assertThat(page("director", "/projects/" + id + "/history"))
                 .contains("los recursos del proyecto están congelados");
     }

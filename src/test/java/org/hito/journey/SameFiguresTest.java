@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -138,8 +140,9 @@ class SameFiguresTest {
                 assertShown(overview, currency, figures);
                 assertShown(page(reader, "/initiatives/" + id + "/funding"), currency, figures);
                 assertCells(row(workbook, "report.section.YEAR_MONEY", name, currency), 2, figures);
-                assertThat(between(chapter, "Recursos de " + year, text("report.money.all")))
-                        .contains(printed(currency, figures));
+                String row = printed(currency, figures);
+                assertThat(row.isBlank() ? chapter : between(chapter, "Recursos de " + year, text("report.money.all")))
+                        .contains(row);
                 add(yearTotals, currency, figures);
             }
         }
@@ -150,7 +153,7 @@ class SameFiguresTest {
             assertShown(between(reports, "data-period=\"all\"", "</section>"), total.getKey(), total.getValue());
             assertCells(row(workbook, "report.totals", total.getKey()), 1, total.getValue());
             assertThat(between(pdf, text("report.money.all"), " · IC-"))
-                    .contains(printedTotal(total.getKey(), total.getValue(), portfolio));
+                    .contains(printed(total.getKey(), total.getValue()));
         }
         assertThat(yearTotals).containsKey("COP");
         for (var total : yearTotals.entrySet()) {
@@ -158,7 +161,7 @@ class SameFiguresTest {
                     between(reports, "data-period=\"" + year + "\"", "</section>"), total.getKey(), total.getValue());
             assertCells(row(workbook, "report.totals.year", total.getKey()), 1, total.getValue());
             assertThat(between(pdf, "Recursos de " + year, text("report.money.all")))
-                    .contains(printedTotal(total.getKey(), total.getValue(), portfolio));
+                    .contains(printed(total.getKey(), total.getValue()));
         }
     }
 
@@ -316,22 +319,21 @@ class SameFiguresTest {
                 .isEqualByComparingTo(value));
     }
 
+    /** The operating funds, with the surplus, so that the gap can be checked. The PDF leaves out a row of zeros. */
     private static String printed(String currency, Map<String, BigDecimal> figures) {
-        return FIELDS.stream()
+        List<BigDecimal> row = new ArrayList<>(FIELDS.subList(0, FIELDS.indexOf("overdue")).stream()
                 .filter(figures::containsKey)
-                .map(it -> written(figures.get(it)))
-                .collect(Collectors.joining(" ", currency + " ", " "));
-    }
-
-    /** The total of several initiatives also shows the surplus, so that its gap can be checked. */
-    private static String printedTotal(String currency, Map<String, BigDecimal> figures, JsonNode portfolio) {
-        String row = printed(currency, figures);
-        if (portfolio.size() == 1 || !figures.containsKey("needed")) {
-            return row;
+                .map(figures::get)
+                .toList());
+        if (row.stream().allMatch(it -> it.signum() == 0)) {
+            return " ";
         }
-        BigDecimal surplus = figures.get("pledged").add(figures.get("gap")).subtract(figures.get("needed"));
-        String start = currency + " " + written(figures.get("needed")) + " " + written(figures.get("pledged")) + " ";
-        return surplus.signum() == 0 ? row : row.replace(start, start + written(surplus) + " ");
+        if (figures.containsKey("needed")) {
+            Optional.of(figures.get("pledged").add(figures.get("gap")).subtract(figures.get("needed")))
+                    .filter(it -> it.signum() != 0)
+                    .ifPresent(it -> row.add(2, it));
+        }
+        return row.stream().map(it -> written(it)).collect(Collectors.joining(" ", currency + " ", " "));
     }
 
     private static String written(BigDecimal amount) {

@@ -1,5 +1,6 @@
 package org.hito.creation.direction;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -8,6 +9,7 @@ import java.util.stream.Stream;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Position;
 import org.hito.council.body.Seat;
+import org.hito.council.round.RoundList;
 import org.hito.initiative.Initiative;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
@@ -22,9 +24,11 @@ import org.springframework.stereotype.Component;
 class DirectorSeatConflicts {
 
     private final Bodies bodies;
+    private final RoundList rounds;
 
-    DirectorSeatConflicts(Bodies bodies) {
+    DirectorSeatConflicts(Bodies bodies, RoundList rounds) {
         this.bodies = bodies;
+        this.rounds = rounds;
     }
 
     Permission permission(Initiative initiative, UUID person) {
@@ -50,6 +54,15 @@ class DirectorSeatConflicts {
     /** Whether the person has a vote on the initiative, which is suspended while they direct it. */
     public boolean votes(Initiative initiative, UUID person) {
         return seat(initiative.body(), person).isPresent();
+    }
+
+    /** Naming a member removes their ballot, so a director could otherwise overturn a vote on her own initiative. */
+    Permission namedByDirector(Initiative initiative, UUID person) {
+        return Permission.granted()
+                .unless(
+                        votes(initiative, person)
+                                && !rounds.openIn(List.of(initiative.id())).isEmpty(),
+                        () -> new StateConflict("problem.director-names-voter"));
     }
 
     private Optional<Seat> seat(@Nullable UUID body, UUID person) {

@@ -108,6 +108,10 @@ class NameDirector implements FormCommand<DirectedInitiative, DirectedInitiative
                         form.kind() == DirectorChangeKind.STAND_IN && person.equals(initiative.director()),
                         () -> new StateConflict("problem.former-director-stands-in"))
                 .require();
+        if (directorChangeAccess.directs(initiative, people.current().id())
+                || people.current().id().equals(initiative.director())) {
+            seats.namedByDirector(initiative, person).require();
+        }
         handOverInitiative.to(
                 initiative, person, form.kind() == DirectorChangeKind.STAND_IN ? form.until() : null, form.grounds());
         return directorChangeAccess.changed(initiative);

@@ -1,5 +1,6 @@
 package org.hito.finance.accounting;
 
+import io.swagger.v3.oas.annotations.Hidden;
 import org.hito.spreadsheet.mapping.ImportField;
 
 /**
@@ -29,7 +30,8 @@ public enum AccountingField {
     CONTRACT,
     BUDGET_LINE,
     CATEGORY,
-    /** The action of the annual plan that an expense pays for. */
+    /** The action of the annual plan that an expense pays for. Rows are not compared by it, so no response has it. */
+    @Hidden
     ACTION;
 
     ImportField field() {

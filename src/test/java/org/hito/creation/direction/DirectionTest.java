@@ -167,6 +167,9 @@ class DirectionTest {
         Round round = creation.openRound(stage);
         UUID member = round.roll().get(1).holder();
 
+        assertThat(name(stage.director(), "STAND_IN", member, until).getStatus())
+                .as("by the director herself")
+                .isEqualTo(409);
         assertThat(name(creation.person("admin", "ADMINISTRATOR"), "STAND_IN", member, until)
                         .getStatus())
                 .isEqualTo(200);
