@@ -140,9 +140,9 @@ class SameFiguresTest {
                 assertShown(overview, currency, figures);
                 assertShown(page(reader, "/initiatives/" + id + "/funding"), currency, figures);
                 assertCells(row(workbook, "report.section.YEAR_MONEY", name, currency), 2, figures);
-                String row = printed(currency, figures);
-                assertThat(row.isBlank() ? chapter : between(chapter, "Recursos de " + year, text("report.money.all")))
-                        .contains(row);
+                String line = printed(currency, figures);
+                assertThat(line.isBlank() ? chapter : between(chapter, "Recursos de " + year, text("report.money.all")))
+                        .contains(line);
                 add(yearTotals, currency, figures);
             }
         }
