@@ -165,13 +165,13 @@ class RoundTable {
      * uses today's data even when a past date is read.
      */
     RestrictedDocuments restrictedDocuments(UUID initiative, UUID person) {
-        return asOfReader.now(() -> RequestCache.read(
-                new RestrictedDocumentsKey(initiative, person), () -> restrictedDocuments(List.of(initiative), person)
-                        .getOrDefault(initiative, RestrictedDocuments.NONE)));
+        return restrictedDocuments(List.of(initiative), person).getOrDefault(initiative, RestrictedDocuments.NONE);
     }
 
     Map<UUID, RestrictedDocuments> restrictedDocuments(Collection<UUID> initiatives, UUID person) {
-        return asOfReader.now(() -> restrictedDocumentsToday(initiatives, person));
+        return asOfReader.now(() -> RequestCache.read(
+                new RestrictedDocumentsKey(Set.copyOf(initiatives), person),
+                () -> restrictedDocumentsToday(initiatives, person)));
     }
 
     private Map<UUID, RestrictedDocuments> restrictedDocumentsToday(Collection<UUID> initiatives, UUID person) {
@@ -197,7 +197,7 @@ class RoundTable {
         return closed;
     }
 
-    private record RestrictedDocumentsKey(UUID initiative, UUID person) {}
+    private record RestrictedDocumentsKey(Set<UUID> initiatives, UUID person) {}
 
     /** Returns those of the matters in whose latest round this person is recused today. */
     Set<UUID> recusedFrom(Collection<UUID> items, UUID person) {

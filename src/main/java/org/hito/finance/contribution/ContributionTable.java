@@ -149,8 +149,10 @@ class ContributionTable {
     private record OfProject(UUID id) {}
 
     List<Contribution> ofOrganisation(UUID organisation) {
-        return active("organisation = ?", organisation);
+        return RequestCache.read(new OfOrganisation(organisation), () -> active("organisation = ?", organisation));
     }
+
+    private record OfOrganisation(UUID id) {}
 
     /** Returns the active contributions that were entered in the given form. */
     List<Contribution> enteredInForm(UUID initiative, @Nullable UUID project, String form) {

@@ -73,6 +73,12 @@ public class ExpenseActions {
     }
 
     private List<Action> offered(UUID initiative, @Nullable UUID stored) {
+        return RequestCache.read(new Offered(initiative, stored), () -> load(initiative, stored));
+    }
+
+    private record Offered(UUID initiative, @Nullable UUID stored) {}
+
+    private List<Action> load(UUID initiative, @Nullable UUID stored) {
         return jdbc.sql(
                         """
                         SELECT id, year, name FROM finance_action

@@ -8,6 +8,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.audit.AuditStream;
 import org.hito.audit.RecordCheck;
+import org.hito.council.round.RestrictedDocuments;
 import org.hito.council.round.RoundAccess;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
@@ -94,12 +95,15 @@ public class VisibleYears {
 
     /** The same for several initiatives. */
     public Set<UUID> readableAmong(Set<UUID> ids) {
-        return ids.isEmpty()
-                ? Set.of()
-                : access.sights(initiatives.all(ids)).entrySet().stream()
-                        .filter(it -> it.getValue() != Sight.BODY || !rounds.areRestricted(it.getKey()))
-                        .map(Map.Entry::getKey)
-                        .collect(Collectors.toSet());
+        Map<UUID, Sight> sights = ids.isEmpty() ? Map.of() : access.sights(initiatives.all(ids));
+        Map<UUID, RestrictedDocuments> restricted =
+                sights.containsValue(Sight.BODY) ? rounds.restrictedDocuments(ids) : Map.of();
+        return ids.stream()
+                .filter(it -> sights.get(it) != Sight.BODY
+                        || !restricted
+                                .getOrDefault(it, RestrictedDocuments.NONE)
+                                .all())
+                .collect(Collectors.toSet());
     }
 
     public List<YearDocument> papers(OperatingYear operatingYear) {
