@@ -176,7 +176,13 @@ class LiveTablesIT {
                 () -> assertSame(
                         "auditor",
                         "todos",
-                        each("auditor", list("auditor", "/api/initiatives"), "/api/initiatives/%s/todos"),
+                        Stream.of(false, true)
+                                .flatMap(done -> each(
+                                        "auditor",
+                                        list("auditor", "/api/initiatives"),
+                                        "/api/initiatives/%s/todos?done=" + done)
+                                        .stream())
+                                .toList(),
                         "id title due done assignee assigneeName initiativeName"));
         withChange(
                 "council1", insert, () -> assertThat(rows("council1", "todos")).isEmpty());
