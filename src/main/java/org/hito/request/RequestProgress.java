@@ -37,9 +37,14 @@ public class RequestProgress {
      * The process instance, and the flows that it has taken.
      *
      * @param automatic the names of the external tasks and timers that it waits for
+     * @param passedToDirector the names of the steps that went to the director because they had no other holder
      */
     public record Progress(
-            Processes.ProcessNode node, List<String> flows, List<Waiting> waiting, List<String> automatic) {}
+            Processes.ProcessNode node,
+            List<String> flows,
+            List<Waiting> waiting,
+            List<String> automatic,
+            List<String> passedToDirector) {}
 
     private final Processes processes;
     private final Models models;
@@ -95,6 +100,10 @@ public class RequestProgress {
                         .filter(it ->
                                 !it.kind().human() && node.activeElements().contains(it.id()))
                         .map(Models.Step::name)
+                        .toList(),
+                taskList.passedToDirector(node.id()).stream()
+                        .map(names::of)
+                        .distinct()
                         .toList());
     }
 

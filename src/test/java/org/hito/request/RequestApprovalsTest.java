@@ -2,6 +2,7 @@ package org.hito.request;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.hito.testing.DrawnRequest.AMOUNT;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.delete;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
@@ -34,6 +35,7 @@ import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
 import org.hito.testing.DrawnRequest;
 import org.hito.testing.ReleaseTestBase;
+import org.hito.testing.TestClock;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
@@ -340,6 +342,18 @@ class RequestApprovalsTest extends ReleaseTestBase {
         assertThat(send(403, secretary, point + "/show-of-hands", hands).toString())
                 .contains("presentó o corrigió esta solicitud");
 
+        send(
+                403,
+                secretary,
+                session + "/attendance",
+                Map.of("data", Map.of("seats", Collections.nCopies(seats, Map.of("mode", "ABSENT")))));
+        assertThat(send(
+                                409,
+                                creation.chair(stage),
+                                "/api/rounds/" + creation.openRound(stage).id() + "/consent",
+                                Map.of())
+                        .toString())
+                .contains("el silencio no puede aprobarla");
         send(200, creation.chair(stage), point + "/show-of-hands", hands);
         send(200, secretary, session + "/close", Map.of());
     }
@@ -359,7 +373,7 @@ class RequestApprovalsTest extends ReleaseTestBase {
     @Test
     void aMemberDoesNotAlsoAnswerForOneWhoseAccountWasClosed() {
         UUID leaver = join("SECRETARY");
-        start(requester, "each", LARGE);
+        String path = start(requester, "each", LARGE);
         complete(secretary, "each-sign", Map.of("signed", true));
 
         Answer.of(
@@ -369,7 +383,8 @@ class RequestApprovalsTest extends ReleaseTestBase {
                 "{\"enabled\":false}");
 
         assertThat(task(secretary, "each-sign")).isEmpty();
-        assertThat(task(director, "each-sign")).isPresent();
+        complete(director, "each-sign", Map.of("signed", true));
+        assertThat(page(requester, path)).contains("nadie más que pudiera hacerlos: Sign.");
     }
 
     @Test
@@ -397,6 +412,42 @@ class RequestApprovalsTest extends ReleaseTestBase {
         start(requester, "shortcut", LARGE);
         assertThat(task(director, "shortcut-legal")).isEmpty();
         assertThat(task(join("SECRETARY"), "shortcut-legal")).isPresent();
+    }
+
+    @Test
+    void anActingDirectorDoesNotReviewTheDirectorsRequest() {
+        start(director, "editable", LARGE);
+
+        Map<String, Object> acting = Map.of(
+                "kind",
+                "STAND_IN",
+                "person",
+                "colleague-" + requester,
+                "until",
+                TestClock.today().plusDays(20).toString(),
+                "grounds",
+                "Vacaciones");
+        send(200, director, "/api/initiatives/" + stage.initiative() + "/direction", Map.of("data", acting));
+
+        assertThat(task(requester, "editable-boss")).isEmpty();
+        assertThat(task(creation.chair(stage), "editable-boss")).isPresent();
+    }
+
+    @Test
+    void aRequesterCannotSetBallotsAsideByMovingHerRequestToASession() {
+        start(secretary, "editable", LARGE);
+        complete(director, "editable-boss", Map.of("boss", "APPROVE"));
+        Round round = creation.openRound(stage);
+        new Api(mvc, as)
+                .call(
+                        200,
+                        creation.chair(stage),
+                        "PUT /api/rounds/" + round.id() + "/ballot",
+                        Map.of("data", Map.of("vote", "REJECT", "grounds", "Es demasiado caro")));
+
+        assertThatThrownBy(() -> sessions.convened(secretary, round.item().body()))
+                .hasMessageContaining("ya empezó a votar");
+        assertThat(creation.openRound(stage).id()).isEqualTo(round.id());
     }
 
     @RepeatedTest(5)

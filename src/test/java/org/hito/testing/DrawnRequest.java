@@ -86,6 +86,13 @@ public final class DrawnRequest {
         return this;
     }
 
+    /** A timer that interrupts the step after five days. */
+    public DrawnRequest timeout(String event, String step) {
+        return add(
+                "<boundaryEvent id='%s' attachedToRef='%s'><timerEventDefinition><timeDuration>P5D</timeDuration></timerEventDefinition></boundaryEvent>",
+                event, step);
+    }
+
     public DrawnRequest gateway(String gateway) {
         return add("<exclusiveGateway id='%1$s' name='%1$s'/>", gateway);
     }

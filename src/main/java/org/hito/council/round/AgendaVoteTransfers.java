@@ -12,6 +12,7 @@ import org.hito.council.item.Item;
 import org.hito.council.item.ItemDocument;
 import org.hito.council.rule.TieBreak;
 import org.hito.initiative.Initiatives;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Rows;
 import org.hito.platform.StateConflict;
 import org.springframework.context.ApplicationEventPublisher;
@@ -62,6 +63,8 @@ public class AgendaVoteTransfers {
     private final CouncilAuditWriter auditLog;
     private final ApplicationEventPublisher events;
     private final Clock clock;
+    private final RequestOfItem requests;
+    private final CurrentUser currentUser;
 
     AgendaVoteTransfers(
             JdbcClient jdbc,
@@ -74,7 +77,9 @@ public class AgendaVoteTransfers {
             Bodies bodies,
             CouncilAuditWriter auditLog,
             ApplicationEventPublisher events,
-            Clock clock) {
+            Clock clock,
+            RequestOfItem requests,
+            CurrentUser currentUser) {
         this.jdbc = jdbc;
         this.rounds = rounds;
         this.writer = writer;
@@ -86,6 +91,8 @@ public class AgendaVoteTransfers {
         this.auditLog = auditLog;
         this.events = events;
         this.clock = clock;
+        this.requests = requests;
+        this.currentUser = currentUser;
     }
 
     /** Returns a body's pending matters that are on no agenda, oldest first. */
@@ -225,6 +232,7 @@ public class AgendaVoteTransfers {
                 writer.end(round);
                 token.waitsForSession(item.id());
             } else if (round.open() && !round.call().inSession()) {
+                requireImpartial(round);
                 round.adjourn(grounds, null, now);
                 writer.end(round);
                 putOff.add(round, to);
@@ -234,6 +242,15 @@ public class AgendaVoteTransfers {
             } else {
                 throw new StateConflict("problem.item-not-waiting");
             }
+        }
+    }
+
+    /** A session votes anew, so a requester could use one to set aside the ballots against their request. */
+    private void requireImpartial(Round round) {
+        if (round.roll().stream().anyMatch(RollSeat::voted)
+                && requests.authors(round.item()).contains(currentUser.person())) {
+            throw new StateConflict(
+                    "problem.own-request-postponed", round.item().title());
         }
     }
 

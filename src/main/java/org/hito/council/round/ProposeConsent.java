@@ -5,9 +5,9 @@ import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.None;
 import org.hito.command.Redirect;
+import org.hito.council.item.Item;
 import org.hito.council.rule.Outcome;
 import org.hito.council.rule.Vote;
-import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 
@@ -24,20 +24,22 @@ public class ProposeConsent implements ButtonCommand<RoundContext, None> {
     private final Consent consent;
     private final SessionLookup session;
     private final RequestOfItem requests;
+    private final RoundAccess access;
 
-    ProposeConsent(Consent consent, SessionLookup session, RequestOfItem requests) {
+    ProposeConsent(Consent consent, SessionLookup session, RequestOfItem requests, RoundAccess access) {
         this.consent = consent;
         this.session = session;
         this.requests = requests;
+        this.access = access;
     }
 
     @Override
     public Permission permission(RoundContext context) {
-        return context.asChair()
-                .unless(
-                        requests.authors(context.round().item())
-                                .contains(context.reader().person()),
-                        () -> new NotAllowed("problem.own-request-votes"));
+        Permission asChair = context.asChair();
+        return asChair.isGranted()
+                ? requests.conductOfVote(
+                        context.round().item(), context.reader().person())
+                : asChair;
     }
 
     /** Nobody has voted against the point, and enough members are present to approve it. */
@@ -55,9 +57,18 @@ public class ProposeConsent implements ButtonCommand<RoundContext, None> {
                                 .filter(Objects::nonNull)
                                 .anyMatch(it -> it.vote() != Vote.APPROVE),
                         () -> new StateConflict("problem.consent-opposed"));
-        return unopposed.unless(
-                unopposed.isGranted() && round.ifSilentAgree().outcome() != Outcome.APPROVED,
-                () -> new StateConflict("problem.consent-too-few"));
+        return unopposed
+                .unless(
+                        unopposed.isGranted() && round.ifSilentAgree().outcome() != Outcome.APPROVED,
+                        () -> new StateConflict("problem.consent-too-few"))
+                .unless(
+                        unopposed.isGranted() && isOrganisedByAuthor(round.item()),
+                        () -> new StateConflict("problem.consent-own-attendance"));
+    }
+
+    /** Silence counts for everybody who is recorded as present, so the requester must not be the one who records that. */
+    private boolean isOrganisedByAuthor(Item item) {
+        return requests.authors(item).stream().anyMatch(it -> access.organisesSessionOn(item, it));
     }
 
     @Override

@@ -84,11 +84,11 @@ class RecordPhonedVote
                         isOpenInWriting(context)
                                 && !mayRecord(context.round(), context.reader().person()),
                         () -> new NotAllowed("problem.secretary-writes-votes"))
-                .unless(
+                .and(
                         isOpenInWriting(context)
-                                && requests.authors(context.round().item())
-                                        .contains(context.reader().person()),
-                        () -> new NotAllowed("problem.own-request-votes"));
+                                ? requests.conductOfVote(
+                                        context.round().item(), context.reader().person())
+                                : Permission.granted());
     }
 
     @Override

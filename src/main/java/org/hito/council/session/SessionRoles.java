@@ -2,8 +2,10 @@ package org.hito.council.session;
 
 import java.util.Map;
 import java.util.UUID;
+import org.hito.council.round.RequestOfItem;
 import org.hito.council.round.Round;
 import org.hito.initiative.InitiativeStatus;
+import org.hito.platform.Permission;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,5 +33,10 @@ public record SessionRoles(
     /** Whether the vote on the open agenda item is secret. */
     boolean secret() {
         return voting != null && voting.secret();
+    }
+
+    /** Refused while the open agenda item is a request that the user wrote. */
+    Permission conductOfVote(RequestOfItem requests) {
+        return voting == null ? Permission.granted() : requests.conductOfVote(voting.item(), person);
     }
 }

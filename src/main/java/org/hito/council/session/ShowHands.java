@@ -11,7 +11,6 @@ import org.hito.council.round.RollSeat;
 import org.hito.council.round.Round;
 import org.hito.council.round.SessionRounds;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
@@ -57,12 +56,7 @@ public class ShowHands {
                 .and(context.initiativeActive())
                 .unless(context.point().heard(), () -> new StateConflict("problem.point-heard"))
                 .unless(context.standing().secret(), () -> new StateConflict("problem.secret-vote"))
-                .unless(isOwnRequest(context.standing()), () -> new NotAllowed("problem.own-request-votes"));
-    }
-
-    private boolean isOwnRequest(SessionRoles roles) {
-        Round round = roles.voting();
-        return round != null && requests.authors(round.item()).contains(roles.person());
+                .and(context.standing().conductOfVote(requests));
     }
 
     @Transactional

@@ -9,6 +9,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.council.body.Position;
 import org.hito.council.round.NoteAttendance;
+import org.hito.council.round.RequestOfItem;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.hito.platform.web.DateFormatter;
@@ -32,6 +33,7 @@ public class TakeAttendance {
     private final SessionOfficers officers;
     private final DateFormatter dateFormatter;
     private final Clock clock;
+    private final RequestOfItem requests;
 
     TakeAttendance(
             SessionAccess access,
@@ -42,7 +44,8 @@ public class TakeAttendance {
             NoteAttendance noteAttendance,
             SessionOfficers officers,
             DateFormatter dateFormatter,
-            Clock clock) {
+            Clock clock,
+            RequestOfItem requests) {
         this.access = access;
         this.writer = writer;
         this.token = token;
@@ -52,6 +55,7 @@ public class TakeAttendance {
         this.officers = officers;
         this.dateFormatter = dateFormatter;
         this.clock = clock;
+        this.requests = requests;
     }
 
     /** A session that has begun cannot be cancelled, and it closes only if a member can sign its minutes. */
@@ -59,6 +63,7 @@ public class TakeAttendance {
         Session session = context.session();
         return context.attendanceTaker()
                 .and(context.notEnded())
+                .and(context.standing().conductOfVote(requests))
                 .unless(
                         session.status() == SessionStatus.CONVENED
                                 && seats(session).stream().allMatch(it -> it.holder() == null),

@@ -16,6 +16,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.ExclusiveGateway;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
+import org.camunda.bpm.model.bpmn.instance.InclusiveGateway;
+import org.camunda.bpm.model.bpmn.instance.ParallelGateway;
+import org.camunda.bpm.model.bpmn.instance.TerminateEventDefinition;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.hito.workflow.region.FlowIndex.Node;
 
@@ -50,10 +53,16 @@ final class BypassCheck {
                                         .or(() -> check.after(it))
                                         .or(() -> check.emptyAnswer(it))
                                         .or(() -> decisions.ofReview(it))
+                                        .or(() -> decisions.ofMembers(it))
                                         .or(() -> check.newFigure(it))
                                         .stream()),
                         reviews.index().nodes().stream()
-                                .flatMap(it -> decisions.ofVote(it).or(() -> decisions.ofLimit(it)).stream()))
+                                .flatMap(it -> decisions
+                                        .ofVote(it)
+                                        .or(() -> decisions.ofLimit(it))
+                                        .or(() -> decisions.ofTextLimit(it))
+                                        .or(() -> check.interrupted(it))
+                                        .stream()))
                 .toList();
     }
 
@@ -82,6 +91,52 @@ final class BypassCheck {
                         .findFirst()
                         .flatMap(passed -> escape(id, this::isApproval)
                                 .map(it -> paths.notice("bypass-late-figure", passed, id, it))));
+    }
+
+    /** A timer or a terminate end can take an open approval away, and the request is approved all the same. */
+    private Optional<ModelFault> interrupted(Node approval) {
+        if (!reviews.isRequest() || !isApproval(approval)) {
+            return Optional.empty();
+        }
+        Set<String> outcomes = favourablePath().stream()
+                .map(index::node)
+                .filter(Node::isOutcome)
+                .map(it -> ElementName.label(it.element()))
+                .collect(Collectors.toSet());
+        Set<String> approved = index.nodes().stream()
+                .filter(it -> it.isOutcome() && outcomes.contains(ElementName.label(it.element())))
+                .map(Node::id)
+                .collect(Collectors.toSet());
+        Set<String> terminating = approved.stream()
+                .filter(it -> !index.node(it)
+                        .element()
+                        .getChildElementsByType(TerminateEventDefinition.class)
+                        .isEmpty())
+                .collect(Collectors.toSet());
+        Stream<List<String>> byTimer = index.triggers(approval.id()).stream()
+                .filter(FlowIndex.Trigger::interrupting)
+                .flatMap(it -> paths
+                        .path(
+                                it.event(),
+                                approved,
+                                node -> reviews.isReview(node.id()) || order.leadsTo(node.id(), approval.id()))
+                        .stream());
+        Stream<List<String>> byOtherBranch = index.nodes().stream()
+                .filter(it -> isConcurrent(it) && it.outgoing().size() > 1 && order.leadsTo(it.id(), approval.id()))
+                .flatMap(it -> paths
+                        .path(
+                                it.id(),
+                                terminating,
+                                node -> order.leadsTo(node.id(), approval.id())
+                                        || (isConcurrent(node) && node.incoming() > 1))
+                        .stream());
+        return Stream.concat(byTimer, byOtherBranch)
+                .findFirst()
+                .map(it -> paths.notice("bypass-interrupted", approval, approval.id(), it));
+    }
+
+    private static boolean isConcurrent(Node node) {
+        return node.element() instanceof ParallelGateway || node.element() instanceof InclusiveGateway;
     }
 
     /** A missing answer exceeds no limit. A model whose conditions name {@code null} has provided for it. */

@@ -171,6 +171,16 @@ final class DecisionCheck {
             reportSize();
         } else if (cells.stream().allMatch(it -> it.size() == table.rules().size())) {
             checkCoverage(new RuleCoverage(table.rules().size(), columns, cells, shipped == null));
+            IntStream.range(0, columns.size()).forEach(it -> checkRanges(columns.get(it), cells.get(it)));
+        }
+    }
+
+    /** An amount that no rule covers gives no result, and so opens no review. A single rule is a plain yes-or-no test. */
+    private void checkRanges(Column column, List<FeelCell> cells) {
+        if (shipped == null && column.kind() == Kind.NUMBER && cells.size() > 1) {
+            RuleCoverage.firstUnmatched(cells)
+                    .ifPresent(it -> faults.add(
+                            ModelFault.notice(file, column.id(), "dmn-unmatched", it.toPlainString(), column.name())));
         }
     }
 

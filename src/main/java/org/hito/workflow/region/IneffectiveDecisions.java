@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
+import org.hito.workflow.region.CustomVariables.Kind;
 import org.hito.workflow.region.FlowIndex.Flow;
 import org.hito.workflow.region.FlowIndex.Node;
 
@@ -17,6 +18,7 @@ import org.hito.workflow.region.FlowIndex.Node;
 final class IneffectiveDecisions {
 
     private static final Pattern NUMBER = Pattern.compile("(?<![\\w.'\"])\\d+(\\.\\d+)?");
+    private static final String ORDER_OPERATOR = "([<>]=?|\\b[lg][te]\\b)";
     private static final BigDecimal CENT = new BigDecimal("0.01");
 
     private final String file;
@@ -57,6 +59,49 @@ final class IneffectiveDecisions {
                 .findFirst()
                 .map(it -> ModelFault.notice(file, gateway.id(), "bypass-gap", it.toPlainString())
                         .along(List.of(gateway.id())));
+    }
+
+    /** Texts are compared alphabetically, so "100000000" is less than "5000000". */
+    Optional<ModelFault> ofTextLimit(Node gateway) {
+        return gateway.outgoing().stream()
+                .flatMap(flow -> flow.variables().stream().filter(it -> isOrdered(it, flow.condition())))
+                .filter(name -> reviews.variables().named(name).stream()
+                        .anyMatch(it -> it.kind() == Kind.TEXT || it.kind() == Kind.CHOICE))
+                .findFirst()
+                .map(it ->
+                        ModelFault.notice(file, gateway.id(), "bypass-text", it).along(List.of(gateway.id())));
+    }
+
+    private static boolean isOrdered(String variable, String condition) {
+        return Pattern.compile("\\b%1$s\\s*%2$s|%2$s\\s*%1$s\\b".formatted(Pattern.quote(variable), ORDER_OPERATOR))
+                .matcher(condition)
+                .find();
+    }
+
+    /** With {@code any(verdict == 'NO')}, members who leave the question empty count as if they had approved. */
+    Optional<ModelFault> ofMembers(FlowNode step) {
+        return reviews.variables().setBy(step.getId()).stream()
+                .filter(it -> reviews.isRequest() && reviews.isReview(step.getId()) && membersApproveIfEmpty(it.name()))
+                .findFirst()
+                .map(it -> ModelFault.notice(file, step.getId(), "bypass-undecided")
+                        .along(List.of(step.getId())));
+    }
+
+    private boolean membersApproveIfEmpty(String variable) {
+        List<CustomVariables.Variable> answers = reviews.variables()
+                .memberAnswers(variable)
+                .map(CustomVariables.MemberAnswers::answers)
+                .orElse(List.of());
+        if (answers.size() != 1
+                || !answers.get(0).nullable()
+                || answers.get(0).values().isEmpty()) {
+            return false;
+        }
+        CustomVariables.Variable decision = answers.get(0);
+        MemberCondition condition = MemberCondition.of(variable).orElseThrow();
+        return condition.holds(List.of(Map.of(decision.name(), Optional.empty())))
+                == condition.holds(List.of(
+                        Map.of(decision.name(), Optional.of(decision.values().get(0)))));
     }
 
     Optional<ModelFault> ofVote(Node vote) {

@@ -6,7 +6,9 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hito.workflow.region.DmnTable.Column;
@@ -71,6 +73,19 @@ final class RuleCoverage {
                 })
                 .distinct()
                 .anyMatch(it -> hasGap(column + 1, it));
+    }
+
+    /** The lowest number that matches no cell of a column although a lower one does. Fractions between two constants are not tried. */
+    static Optional<BigDecimal> firstUnmatched(List<FeelCell> column) {
+        Predicate<BigDecimal> unmatched = it -> matching(column, it).isEmpty();
+        return column.stream()
+                .flatMap(it -> it.constants().stream())
+                .map(BigDecimal.class::cast)
+                .flatMap(it -> Stream.of(it.subtract(BigDecimal.ONE), it, it.add(BigDecimal.ONE)))
+                .sorted()
+                .dropWhile(unmatched)
+                .filter(unmatched)
+                .findFirst();
     }
 
     private BitSet allRules() {

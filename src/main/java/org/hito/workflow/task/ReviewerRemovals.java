@@ -14,7 +14,7 @@ import org.hito.initiative.TeamRole;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Finds who took a request's reviewer off the team. A director must not inherit a review by removing the person who should give it. */
+/** Finds who took the holder of a request's step off the team. A director must not inherit a step by removing the person who should do it. */
 @Component
 class ReviewerRemovals {
 
@@ -34,7 +34,7 @@ class ReviewerRemovals {
         this.entries = entries;
     }
 
-    /** @param groups the roles and groups to which the review is assigned */
+    /** @param groups the roles and groups to which the step is assigned */
     Set<UUID> removers(UUID initiative, String request, List<String> groups, @Nullable Removal pending) {
         Set<String> roles = TeamRole.STAFF.stream()
                 .filter(it -> groups.contains(it.modelName()))

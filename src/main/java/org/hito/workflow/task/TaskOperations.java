@@ -198,4 +198,10 @@ public class TaskOperations {
                                 ? Audience.named(audiences.getOrDefault(it.id(), List.of()))
                                 : Set.of(it.assignee())));
     }
+
+    /** The open and completed tasks of a process that went to the director because they had no other holder. */
+    @Transactional(propagation = Propagation.SUPPORTS)
+    public List<TaskRow> passedToDirector(String processInstance) {
+        return table.passedToDirector(processInstance);
+    }
 }

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.camunda.bpm.engine.impl.persistence.entity.ExecutionEntity;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
+import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Team;
 import org.hito.initiative.TeamRole;
@@ -39,6 +40,10 @@ class TaskRouter {
 
     /** The holder of a task that nobody may do yet. */
     private static final UUID NOBODY = new UUID(0, 0);
+
+    /** The roles whose holders the director chooses. */
+    private static final Set<String> TEAM_ROLES =
+            TeamRole.STAFF.stream().map(TeamRole::modelName).collect(Collectors.toUnmodifiableSet());
 
     record Route(Routing routing, List<String> audience) {}
 
@@ -112,27 +117,45 @@ class TaskRouter {
             ReviewerRemovals.@Nullable Removal pending) {
         Set<UUID> excluded = new HashSet<>();
         UUID requester = scope.requester();
-        if (requester != null && !assignments.of(definition, element, form).isForRequester()) {
+        TaskAssignment assignment = assignments.of(definition, element, form);
+        if (requester != null && !assignment.isForRequester()) {
             // A step with the requester's form is a correction, which its holder may make again.
             FormRole role = roles.inDefinition(definition, form);
             if (role.review()) {
                 excluded.addAll(reviews.history(businessKey).excludedFromApproving(form));
-                TaskAssignment assignment = assignments.of(definition, element, form);
-                if (!assignment.includesDirector()) {
-                    excluded.addAll(removals.removers(
-                            Objects.requireNonNull(scope.initiative()), businessKey, assignment.groups(), pending));
-                }
+
             } else {
                 excluded.addAll(
                         role.ofRequester()
                                 ? Set.of(requester)
                                 : reviews.history(businessKey).writers());
             }
+            UUID initiative = Objects.requireNonNull(scope.initiative());
+            if (!assignment.includesDirector()) {
+                removals.removers(initiative, businessKey, assignment.groups(), pending).stream()
+                        .filter(it -> !holdsWithout(TEAM_ROLES, it, assignment, scope))
+                        .forEach(excluded::add);
+            }
+            // An acting director acts in the name of the director, who also chose them.
+            Initiative owner = initiatives.get(initiative);
+            if (excluded.contains(owner.director())
+                    && !excluded.contains(owner.directing())
+                    && !holdsWithout(Set.of(TeamRole.DIRECTOR.modelName()), owner.directing(), assignment, scope)) {
+                excluded.add(owner.directing());
+            }
         }
         assignments
                 .differentFrom(definition, element, form)
                 .forEach((other, otherForm) -> excluded.addAll(entries.lastAuthors(businessKey, other, otherForm)));
         return excluded;
+    }
+
+    /** Whether the model gives the person a step by name, or through a role or group other than these. */
+    private boolean holdsWithout(Set<String> ignored, UUID person, TaskAssignment assignment, TaskScope scope) {
+        List<String> groups =
+                assignment.groups().stream().filter(it -> !ignored.contains(it)).toList();
+        return holders(assignment.person().isEmpty() ? keys(groups, scope) : drawn(assignment, scope))
+                .contains(person);
     }
 
     /** Empty if the person's account is closed. */

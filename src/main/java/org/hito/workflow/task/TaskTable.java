@@ -224,6 +224,14 @@ class TaskTable {
                 .list();
     }
 
+    List<TaskRow> passedToDirector(String processInstance) {
+        return jdbc.sql(
+                        "SELECT * FROM inbox_task WHERE process_instance = ? AND routing = 'FALLBACK' AND state <> 'CANCELLED' ORDER BY created")
+                .param(processInstance)
+                .query(ROW)
+                .list();
+    }
+
     /** Looks up the process per task: for a past date, PostgreSQL would otherwise read all processes. */
     Set<String> runningPast(String element, Collection<String> businessKeys) {
         return jdbc.sql(

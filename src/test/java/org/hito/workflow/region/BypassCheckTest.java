@@ -374,6 +374,71 @@ class BypassCheckTest {
         assertThat(bypasses(chain.draw(true))).extracting(ModelFault::element).containsExactly(chain.flawedStep());
     }
 
+    @ParameterizedTest
+    @CsvSource({"Yes, bypass-interrupted", "No, ''", "Legal, ''"})
+    void aTimerMustNotApproveInPlaceOfTheReviewer(String target, String notice) {
+        DrawnRequest drawn = new DrawnRequest("late")
+                .review("Legal", "director")
+                .timeout("Late", "Legal")
+                .end("Yes")
+                .end("No")
+                .flows("Start > Legal", "Legal? > No", "Legal? > Yes : legal == 'APPROVE'", "Late > " + target);
+
+        assertThat(keys(drawn)).isEqualTo(notice);
+    }
+
+    @Test
+    void aFirstYesMustNotEndTheVote() {
+        DrawnRequest drawn = new DrawnRequest("race")
+                .parallel("Split")
+                .review("Legal", "director")
+                .vote("Vote")
+                .terminate("Yes")
+                .terminate("No")
+                .flows("Start > Split", "Split > Legal", "Split > Vote", "Legal? > No", "Vote? > No")
+                .flows("Legal? > Yes : legal == 'APPROVE'", "Vote? > Yes : councilApproved");
+
+        assertThat(bypasses(drawn)).extracting(ModelFault::element).containsExactlyInAnyOrder("Legal", "Vote");
+    }
+
+    @Test
+    void aLimitOnATextIsReported() {
+        DrawnRequest drawn = new DrawnRequest("text")
+                .gateway("Limit")
+                .review("Legal", "director")
+                .end("Yes")
+                .end("No")
+                .flows(
+                        "Start > Limit",
+                        "Limit > Yes",
+                        "Limit > Legal : purpose >= '5000000'",
+                        "Legal? > No",
+                        "Legal? > Yes : legal == 'APPROVE'");
+
+        assertThat(keys(drawn)).isEqualTo("bypass-text");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"any(verdict == 'NO'), bypass-undecided", "any(verdict != 'YES'), ''"})
+    void membersWhoLeaveTheDecisionEmptyMustNotApprove(String denial, String notice) {
+        DrawnRequest drawn = new DrawnRequest("members")
+                .task(
+                        "Each",
+                        "secretary",
+                        "{'type':'radio','key':'verdict','label':'Decisión','values':[{'value':'YES','label':'Sí'},{'value':'NO','label':'No'}]}")
+                .forEachMember("Each")
+                .gateway("Decided")
+                .end("Yes")
+                .end("No")
+                .flows("Start > Each", "Each > Decided", "Decided > Yes", "Decided > No : " + denial);
+
+        assertThat(keys(drawn)).isEqualTo(notice);
+    }
+
+    private static String keys(DrawnRequest drawn) {
+        return bypasses(drawn).stream().map(ModelFault::key).collect(Collectors.joining(", "));
+    }
+
     @Test
     void noShippedModelHasABypass() {
         SortedMap<String, byte[]> shipped = ShippedModels.files();

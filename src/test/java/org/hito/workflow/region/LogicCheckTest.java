@@ -66,6 +66,8 @@ class LogicCheckTest {
             textBlock =
                     """
             > 5          | >= 5                                 | ERROR dmn-overlap
+            > 5          | > 6                                  | NOTICE dmn-unmatched
+            > 5          | [6..50]                              | NOTICE dmn-unmatched
             > 5          | > amount                             | ERROR dmn-cell.NUMBER
             > 5          | "5"                                  | ERROR dmn-cell.NUMBER
             > 5          | ${amount}                            | ERROR dmn-cell.NUMBER
