@@ -96,6 +96,9 @@ class RefundsTest {
         assertThat(figures(pledge)).isEqualTo("received 35, outstanding 40, balance 35");
         assertThat(figures(next)).isEqualTo("received 25, outstanding 5, balance 25");
 
+        assertThat(money.correct(409, "contribution", next, "contributor", "Otro " + pledge)
+                        .toString())
+                .contains("mientras el aporte tenga traslados");
         String receipt = lastEntry(next);
         String expense = money.spend(next, 1);
         money.annul(409, "movement", lastEntry(pledge));

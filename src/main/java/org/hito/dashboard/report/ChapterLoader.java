@@ -1,20 +1,21 @@
 package org.hito.dashboard.report;
 
-import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hito.audit.AuditStream;
 import org.hito.audit.record.KnownDifferences;
 import org.hito.council.decision.Decision;
 import org.hito.council.decision.DecisionRegister;
 import org.hito.dashboard.timeline.Timeline;
-import org.hito.operation.year.ReadYear;
-import org.hito.operation.year.RunningYear;
+import org.hito.operation.year.YearBudget;
+import org.hito.operation.year.YearBudgets;
 import org.hito.organisation.enrolment.Participation;
 import org.hito.organisation.register.RegisteredParticipant;
 import org.hito.platform.CommunityCalendar;
@@ -28,27 +29,27 @@ class ChapterLoader {
 
     private final PeriodEnd periodEnd;
     private final DecisionRegister decisions;
-    private final ReadYear readYear;
     private final ProjectList projects;
     private final Participation participation;
     private final KnownDifferences differences;
     private final CommunityCalendar calendar;
+    private final YearBudgets budgets;
 
     ChapterLoader(
             PeriodEnd periodEnd,
             DecisionRegister decisions,
-            ReadYear readYear,
             ProjectList projects,
             Participation participation,
             KnownDifferences differences,
-            CommunityCalendar calendar) {
+            CommunityCalendar calendar,
+            YearBudgets budgets) {
         this.periodEnd = periodEnd;
         this.decisions = decisions;
-        this.readYear = readYear;
         this.projects = projects;
         this.participation = participation;
         this.differences = differences;
         this.calendar = calendar;
+        this.budgets = budgets;
     }
 
     List<ReportChapter> of(
@@ -66,10 +67,15 @@ class ChapterLoader {
                         .filter(state.recorded()::contains)
                         .collect(Collectors.toMap(it -> it, participation::firms)))
                 .orElse(Map.of());
+        Map<UUID, YearBudget> budgetsThen =
+                periodEnd.readInYear(period, () -> budgets(ids, state)).orElse(Map.of());
+        Map<UUID, YearBudget> budgetsOf = new HashMap<>(budgetsThen);
+        budgetsOf.putAll(
+                budgets(ids.stream().filter(it -> !budgetsThen.containsKey(it)).toList(), state));
         return lines.stream()
                 .map(line -> {
                     UUID id = line.initiative().id();
-                    RunningYear year = state.years().get(id);
+
                     return new ReportChapter(
                             line,
                             period.to(),
@@ -78,8 +84,8 @@ class ChapterLoader {
                                     .filter(it -> it.initiative().equals(id))
                                     .toList(),
                             decisionsOf.getOrDefault(id, List.of()),
-                            year,
-                            year != null && readYear.hasUnapprovedChanges(year.year()),
+                            state.years().get(id),
+                            budgetsOf.getOrDefault(id, YearBudget.NONE),
                             state.indicators().getOrDefault(id, List.of()),
                             projectsOf.getOrDefault(id, List.of()),
                             Objects.requireNonNullElseGet(firmsThen.get(id), () -> participation.firms(id)),
@@ -88,25 +94,35 @@ class ChapterLoader {
                 .toList();
     }
 
+    /** Leaves out the plans without actions, which is how a plan that was imported later reads in the past. */
+    private Map<UUID, YearBudget> budgets(List<UUID> ids, PeriodStates.PeriodState state) {
+        return ids.stream()
+                .flatMap(it -> Stream.ofNullable(state.years().get(it)))
+                .map(it -> Map.entry(it.year().initiative(), budgets.of(it.year())))
+                .filter(it -> !it.getValue().actions().isEmpty())
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
     private List<ProjectSummary> projects(List<UUID> ids, Set<UUID> recorded, ReportPeriod period) {
         if (!periodEnd.isPast(period)) {
             return projects.in(ids);
         }
-        Set<UUID> visible = new HashSet<>();
-        List<ProjectSummary> today = projects.in(ids);
-        today.forEach(it -> visible.add(it.id()));
-        List<ProjectSummary> all = new ArrayList<>(periodEnd
+        Map<UUID, ProjectSummary> today = projects.in(ids).stream()
+                .collect(Collectors.toMap(ProjectSummary::id, it -> it, (first, same) -> first, LinkedHashMap::new));
+        Map<UUID, ProjectSummary> shown = new LinkedHashMap<>();
+        periodEnd
                 .read(
                         period,
                         () -> projects.in(
                                 ids.stream().filter(recorded::contains).toList()))
-                .orElse(List.of()));
-        all.removeIf(it -> !visible.remove(it.id()));
-        today.stream()
-                .filter(it -> visible.contains(it.id())
-                        && !calendar.dayOf(it.proposedAt()).isAfter(period.to()))
-                .forEach(all::add);
-        return projects.spentBy(all, period.to());
+                .orElse(List.of())
+                .stream()
+                .filter(it -> today.containsKey(it.id()))
+                .forEach(it -> shown.put(it.id(), it));
+        today.values().stream()
+                .filter(it -> !calendar.dayOf(it.proposedAt()).isAfter(period.to()))
+                .forEach(it -> shown.putIfAbsent(it.id(), it));
+        return projects.spentBy(List.copyOf(shown.values()), period.to());
     }
 
     private boolean isChanged(AuditStream history) {

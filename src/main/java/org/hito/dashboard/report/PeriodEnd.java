@@ -1,7 +1,6 @@
 package org.hito.dashboard.report;
 
 import java.time.Instant;
-import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +28,7 @@ public class PeriodEnd {
 
     /** Empty if the period ends today, or before Hito began to keep earlier states. */
     <T> Optional<T> read(ReportPeriod period, Supplier<T> work) {
-        Instant end = calendar.at(period.to().plusDays(1), LocalTime.MIDNIGHT).minusMillis(1);
+        Instant end = calendar.startOf(period.to().plusDays(1)).minusMillis(1);
         if (!isPast(period)
                 || RequestCache.read(new HistoryStart(), asOf::historyStart).isAfter(end)) {
             return Optional.empty();
@@ -40,6 +39,11 @@ public class PeriodEnd {
     }
 
     private record HistoryStart() {}
+
+    /** Also empty if the period ends with its year, for which all changes of that year's plan count. */
+    <T> Optional<T> readInYear(ReportPeriod period, Supplier<T> work) {
+        return period.endsYear() ? Optional.empty() : read(period, work);
+    }
 
     /** Reads the current records where {@link #read} has none. */
     public <T> T readOrToday(ReportPeriod period, Supplier<T> work) {

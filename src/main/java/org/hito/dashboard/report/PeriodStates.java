@@ -1,5 +1,6 @@
 package org.hito.dashboard.report;
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -12,6 +13,8 @@ import org.hito.dashboard.status.DatedFacts;
 import org.hito.dashboard.status.Health;
 import org.hito.dashboard.status.InitiativeHealth;
 import org.hito.dashboard.timeline.Timeline;
+import org.hito.finance.totals.ApprovedBudgets;
+import org.hito.finance.totals.FundingPeriods;
 import org.hito.finance.totals.FundingSummaries;
 import org.hito.operation.year.RunningYear;
 import org.hito.operation.year.RunningYears;
@@ -41,6 +44,8 @@ class PeriodStates {
     private final RunningYears years;
     private final RateIndicators indicators;
     private final FundingSummaries funding;
+    private final FundingPeriods periods;
+    private final ApprovedBudgets budgets;
 
     PeriodStates(
             PeriodEnd periodEnd,
@@ -49,7 +54,9 @@ class PeriodStates {
             PendingDecisions pending,
             RunningYears years,
             RateIndicators indicators,
-            FundingSummaries funding) {
+            FundingSummaries funding,
+            FundingPeriods periods,
+            ApprovedBudgets budgets) {
         this.periodEnd = periodEnd;
         this.timeline = timeline;
         this.health = health;
@@ -57,6 +64,8 @@ class PeriodStates {
         this.years = years;
         this.indicators = indicators;
         this.funding = funding;
+        this.periods = periods;
+        this.budgets = budgets;
     }
 
     PeriodState of(List<Timeline.Line> today, ReportPeriod period) {
@@ -69,6 +78,14 @@ class PeriodStates {
                 years.in(ids(today), period.year()),
                 indicators.until(open(today), period.to()),
                 Set.of());
+    }
+
+    Map<UUID, YearFunds> funds(List<UUID> ids, ReportPeriod period) {
+        Map<UUID, BigDecimal> then = periodEnd
+                .readInYear(period, () -> budgets.of(ids, period.year()))
+                .orElse(Map.of());
+        return periods.until(ids, period.year(), period.to(), then).entrySet().stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, it -> YearFunds.of(it.getValue())));
     }
 
     private PeriodState past(List<Timeline.Line> today, ReportPeriod period) {
@@ -105,13 +122,13 @@ class PeriodStates {
     /** All progress of a plan counts for its year, also what is reported in the next. */
     private Map<UUID, RunningYear> plans(List<UUID> ids, ReportPeriod period) {
         Map<UUID, RunningYear> plans = new HashMap<>(years.in(ids, period.year()));
-        boolean yearEnd = period.to().getDayOfYear() == period.to().lengthOfYear();
+
         periodEnd
                 .read(period, () -> years.in(ids, period.year()))
                 .orElse(Map.of())
                 .forEach((id, then) -> {
                     RunningYear now = plans.get(id);
-                    if (!yearEnd) {
+                    if (!period.endsYear()) {
                         plans.put(id, years.withLateReport(then, period.to()));
                     } else if (now == null || now.year().id().equals(then.year().id())) {
                         plans.put(id, new RunningYear(then.year(), now == null ? then.actions() : now.actions()));

@@ -6,6 +6,7 @@ import org.hito.council.decision.Decision;
 import org.hito.dashboard.report.PendingDecisions.PendingDecision;
 import org.hito.dashboard.timeline.Timeline;
 import org.hito.operation.year.RunningYear;
+import org.hito.operation.year.YearBudget;
 import org.hito.organisation.register.RegisteredParticipant;
 import org.hito.project.register.ProjectSummary;
 import org.hito.results.reading.RatedIndicator;
@@ -28,7 +29,7 @@ public record ReportChapter(
         List<PendingDecision> pending,
         List<Decision> decisions,
         @Nullable RunningYear year,
-        boolean unapprovedChanges,
+        YearBudget budget,
         List<RatedIndicator> indicators,
         List<ProjectSummary> projects,
         List<RegisteredParticipant> firms,

@@ -1,6 +1,5 @@
 package org.hito.dashboard.report;
 
-import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -9,7 +8,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.dashboard.timeline.Timeline;
-import org.hito.finance.totals.FundingPeriods;
 import org.hito.initiative.InitiativeList;
 import org.hito.operation.year.RunningYear;
 import org.hito.operation.year.VisibleYears;
@@ -45,7 +43,6 @@ public class ReportLoader {
     private final VisibleYears visibleYears;
     private final ProjectList projects;
     private final ReportProgress progress;
-    private final FundingPeriods periods;
     private final AchievementLoader achievements;
     private final CommunityCalendar calendar;
 
@@ -56,7 +53,6 @@ public class ReportLoader {
             VisibleYears visibleYears,
             ProjectList projects,
             ReportProgress progress,
-            FundingPeriods periods,
             AchievementLoader achievements,
             CommunityCalendar calendar) {
         this.timeline = timeline;
@@ -65,7 +61,6 @@ public class ReportLoader {
         this.visibleYears = visibleYears;
         this.projects = projects;
         this.progress = progress;
-        this.periods = periods;
         this.achievements = achievements;
         this.calendar = calendar;
     }
@@ -116,8 +111,7 @@ public class ReportLoader {
                         || state.indicators().containsKey(it.initiative().id()))
                 .toList();
         List<UUID> ids = PeriodStates.ids(lines);
-        Map<UUID, YearFunds> funds = periods.until(ids, period.year(), period.to()).entrySet().stream()
-                .collect(Collectors.toMap(Map.Entry::getKey, it -> YearFunds.of(it.getValue())));
+        Map<UUID, YearFunds> funds = states.funds(ids, period);
         return new Loaded(
                 new ExecutiveSummary(lines, state.pending(), period.year(), funds, results(ids, state, period)),
                 gains.only(Set.copyOf(ids)),
@@ -133,13 +127,14 @@ public class ReportLoader {
     }
 
     private Map<UUID, PeriodResults> results(List<UUID> ids, PeriodStates.PeriodState state, ReportPeriod period) {
-        Map<UUID, Long> delivered = projects
-                .completed(
-                        ids,
-                        calendar.at(period.from(), LocalTime.MIDNIGHT),
-                        calendar.at(period.to().plusDays(1), LocalTime.MIDNIGHT))
-                .stream()
-                .collect(Collectors.groupingBy(it -> it, Collectors.counting()));
+        Map<UUID, Long> delivered =
+                projects
+                        .completed(
+                                ids,
+                                calendar.startOf(period.from()),
+                                calendar.startOf(period.to().plusDays(1)))
+                        .stream()
+                        .collect(Collectors.groupingBy(it -> it, Collectors.counting()));
         return ids.stream()
                 .collect(Collectors.toMap(
                         it -> it,

@@ -203,6 +203,6 @@ class ReportPdfChapters {
                 String.valueOf(running.year().number()),
                 running.done(),
                 running.actions().size());
-        return chapter.unapprovedChanges() ? done + " " + text.get("report.plan.unapproved") : done;
+        return chapter.budget().hasUnapprovedChanges() ? done + " " + text.get("report.plan.unapproved") : done;
     }
 }

@@ -41,6 +41,10 @@ public record ReportPeriod(String key, LocalDate from, LocalDate to) {
         return to.getYear();
     }
 
+    boolean endsYear() {
+        return to.getDayOfYear() == to.lengthOfYear();
+    }
+
     /** The query string that selects this period. */
     public String query() {
         return key.isEmpty() ? "periodFrom=" + from + "&periodTo=" + to : "period=" + key;

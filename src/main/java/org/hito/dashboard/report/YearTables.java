@@ -3,9 +3,12 @@ package org.hito.dashboard.report;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.hito.operation.year.ReadYear;
 import org.hito.operation.year.RunningYear;
+import org.hito.operation.year.YearBudget;
+import org.hito.operation.year.YearBudgets;
 import org.hito.operation.year.YearView;
 import org.springframework.stereotype.Component;
 
@@ -15,10 +18,12 @@ class YearTables {
 
     private final ReadYear readYear;
     private final ReportText text;
+    private final YearBudgets budgets;
 
-    YearTables(ReadYear readYear, ReportText text) {
+    YearTables(ReadYear readYear, ReportText text, YearBudgets budgets) {
         this.readYear = readYear;
         this.text = text;
+        this.budgets = budgets;
     }
 
     /** Empty without an approved plan. The evaluation belongs only to a period that reaches the end of its year. */
@@ -27,7 +32,7 @@ class YearTables {
         if (running == null || running.year().approvedAt() == null) {
             return List.of();
         }
-        YearView year = readYear.spentUntil(running.year(), chapter.day());
+        YearView year = readYear.of(running.year());
         String number = String.valueOf(year.year());
         List<List<Object>> account = new ArrayList<>();
         Stream.ofNullable(year.goal()).forEach(it -> account.add(ReportRows.row(text.get("report.year.goal"), it)));
@@ -39,7 +44,10 @@ class YearTables {
             account.add(ReportRows.row(text.get("operation.lessons"), evaluation.lessons()));
         }
         // A chamber whose expenses name no action gets no column of zeros.
-        boolean spent = !BigDecimal.ZERO.equals(year.totalSpent());
+        Optional<YearBudget> withExpenses = budgets.withExpenses(running.year(), chapter.budget(), chapter.day())
+                .filter(it -> !BigDecimal.ZERO.equals(it.totalSpent()));
+        boolean spent = withExpenses.isPresent();
+        YearBudget budget = withExpenses.orElse(chapter.budget());
         return List.of(
                 text.table(text.get("report.year", number), List.of("matter", "statement.detail"), account, ""),
                 text.table(
@@ -50,12 +58,12 @@ class YearTables {
                                 "operation.budget.current",
                                 "operation.budget.spent"),
                         ReportRows.rows(
-                                year.budgetRows(),
+                                budget.rows(),
                                 it -> ReportRows.row(
                                         it.name(), it.approved(), it.current(), spent ? it.spent() : null)),
                         spent
                                 ? text.get(
-                                        year.totalSpent() == null
+                                        budget.totalSpent() == null
                                                 ? "operation.budget.withheld"
                                                 : "operation.budget.spent.note")
                                 : ""));

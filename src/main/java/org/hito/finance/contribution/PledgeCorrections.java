@@ -200,6 +200,10 @@ class PledgeCorrections implements Correctable<Contribution> {
         if (!terms.currency().equals(before.currency())) {
             refuse("problem.contribution-currency", before, it -> true);
         }
+        if (!terms.organisation().equals(before.organisation())) {
+            refuse("problem.contribution-transferred", before, it -> entries.counterpart(it)
+                    .isPresent());
+        }
         LocalDate pledgedOn = terms.pledgedOn();
         if (pledgedOn != null && !pledgedOn.equals(before.pledgedOn())) {
             refuse("problem.contribution-earlier-movements", before, it -> it.day()

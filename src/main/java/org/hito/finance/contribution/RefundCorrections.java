@@ -95,6 +95,10 @@ class RefundCorrections {
             throw StateConflict.harmless("problem.record-unchanged");
         }
         requireReducible(halves, values.amount());
+        Optional<Contribution> target = Optional.ofNullable(receipt).map(this::contribution);
+        if (receipt != null && values.amount().compareTo(receipt.amount()) > 0) {
+            refunds.requireReceiving(target.orElseThrow());
+        }
         closedYearGuard.announce(refund.initiative(), grounds, refund.day(), values.day());
         Refunds.Recorded next = new Refunds.Recorded(UUID.randomUUID(), receipt == null ? null : UUID.randomUUID());
         annul(refund, grounds, next.refund());
@@ -107,6 +111,7 @@ class RefundCorrections {
                 next,
                 input.evidence());
         pledges.keepingFirm(before);
+        target.ifPresent(pledges::keepingFirm);
         return next;
     }
 

@@ -90,11 +90,15 @@ class Refunds {
                 answers -> check(from, answers.text("to").map(UUID::fromString).orElse(null), answers));
         Contribution to = form.to() == null ? null : lock(form.to());
         if (to != null) {
-            to.standing(projects.mayMoveMoney(to.project())).require();
+            requireReceiving(to);
         }
         closedYearGuard.announce(from.initiative(), form.grounds(), form.day());
         add(from, form, new Recorded(UUID.randomUUID(), to == null ? null : UUID.randomUUID()), input.evidence());
         return pledges.keepingFirm(from);
+    }
+
+    void requireReceiving(Contribution to) {
+        to.standing(projects.mayMoveMoney(to.project())).require();
     }
 
     /** The day must be possible for both halves of a transfer. */

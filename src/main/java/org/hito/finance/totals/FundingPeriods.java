@@ -3,6 +3,7 @@ package org.hito.finance.totals;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -73,13 +74,20 @@ public class FundingPeriods {
      * @param year null for all years
      */
     public Map<UUID, FundingPeriod> until(Collection<UUID> initiatives, @Nullable Integer year, LocalDate day) {
+        return until(initiatives, year, day, Map.of());
+    }
+
+    /** @param budgetsThen the budgets of the plans on that day, where they are known */
+    public Map<UUID, FundingPeriod> until(
+            Collection<UUID> initiatives, @Nullable Integer year, LocalDate day, Map<UUID, BigDecimal> budgetsThen) {
         if (initiatives.isEmpty()) {
             return Map.of();
         }
         Map<UUID, ResourcePlan> plans = summaries.plans(initiatives, day);
         Map<UUID, List<Contribution>> pledges = summaries.contributions(initiatives, day);
         Map<UUID, List<MovementSum>> movements = movements(initiatives, day);
-        Map<UUID, BigDecimal> approved = year == null ? Map.of() : budgets.of(initiatives, year);
+        Map<UUID, BigDecimal> approved = new HashMap<>(year == null ? Map.of() : budgets.of(initiatives, year));
+        approved.putAll(budgetsThen);
         Set<UUID> inactive = year == null ? Set.of() : inactiveIn(initiatives, year);
         return initiatives.stream()
                 .collect(Collectors.toMap(

@@ -6,6 +6,8 @@ import java.util.function.Function;
 import org.hito.annulment.DependentRecords;
 import org.hito.finance.ledger.ExpenseActions;
 import org.hito.initiative.TeamAccess;
+import org.hito.operation.plan.YearActions;
+import org.hito.platform.NameNormaliser;
 import org.hito.platform.StateConflict;
 import org.hito.register.Registers;
 import org.hito.register.RowCorrections;
@@ -30,7 +32,9 @@ class ActionCorrections {
             ActionAccess access,
             ApprovedPlans plans,
             PlanEdits edits,
-            ExpenseActions expenses) {
+            ExpenseActions expenses,
+            YearActions actions,
+            ActionLinks links) {
         Function<StoredRow, OperatingYear> year = row -> years.get(row.id("year"));
         return registers
                 .corrections(PlanActionAudit.AMENDABLE.name())
@@ -68,7 +72,15 @@ class ActionCorrections {
                     }
                 })
                 .beforeAnnul(row -> edits.release(year.apply(row), row.id()))
-                .afterChange(row -> edits.changed(year.apply(row)));
+                .afterChange(row -> {
+                    OperatingYear changed = year.apply(row);
+                    edits.changed(changed);
+                    // The link was given to the former owner.
+                    actions.of(changed.id()).stream()
+                            .filter(it -> it.id().equals(row.id())
+                                    && !NameNormaliser.of(it.owner()).equals(NameNormaliser.of(row.text("owner"))))
+                            .forEach(it -> links.withdrawIfAny(new PlannedAction(changed, it)));
+                });
     }
 
     private static BigDecimal cost(ObjectNode columns) {

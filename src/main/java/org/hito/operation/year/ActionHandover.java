@@ -33,6 +33,7 @@ class ActionHandover {
     private final DirectorTodos todos;
     private final YearSubmissionTexts text;
     private final AuditLog auditLog;
+    private final ActionLinks links;
 
     ActionHandover(
             OperatingYearRepository years,
@@ -41,7 +42,8 @@ class ActionHandover {
             People people,
             DirectorTodos todos,
             YearSubmissionTexts text,
-            AuditLog auditLog) {
+            AuditLog auditLog,
+            ActionLinks links) {
         this.years = years;
         this.actions = actions;
         this.successors = successors;
@@ -49,6 +51,7 @@ class ActionHandover {
         this.todos = todos;
         this.text = text;
         this.auditLog = auditLog;
+        this.links = links;
     }
 
     @EventListener
@@ -94,6 +97,7 @@ class ActionHandover {
                 .filter(it -> !it.done() && NameNormaliser.of(it.owner()).equals(NameNormaliser.of(from)))
                 .toList();
         for (YearAction action : owned) {
+            links.withdrawIfAny(new PlannedAction(year, action));
             actions.reassign(action.id(), to);
             auditLog.record(PlanActionAudit.about(year, PlanActionAudit.HANDED_OVER, action)
                     .with(PlanActionAudit.OWNER, to));

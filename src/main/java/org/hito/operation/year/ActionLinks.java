@@ -80,13 +80,22 @@ public class ActionLinks {
 
     @Transactional(propagation = Propagation.MANDATORY)
     void withdraw(PlannedAction subject) {
-        if (jdbc.sql("DELETE FROM operation_action_link WHERE action = ?")
-                        .param(subject.action().id())
-                        .update()
-                == 0) {
+        if (!withdrawIfAny(subject)) {
             throw new NotFound(GONE);
         }
-        record(subject, "operation.action-link-withdrawn");
+    }
+
+    /** Returns whether the action had a link. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    boolean withdrawIfAny(PlannedAction subject) {
+        boolean existed = jdbc.sql("DELETE FROM operation_action_link WHERE action = ?")
+                        .param(subject.action().id())
+                        .update()
+                > 0;
+        if (existed) {
+            record(subject, "operation.action-link-withdrawn");
+        }
+        return existed;
     }
 
     /** The link of an action. The caller checks that the user may create one. */

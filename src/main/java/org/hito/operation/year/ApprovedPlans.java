@@ -40,8 +40,6 @@ class ApprovedPlans {
         }
     }
 
-    private static final int MAX_ENTRIES = 2_000;
-
     private final YearDocuments documents;
     private final YearActions actions;
     private final RoundList rounds;
@@ -150,9 +148,11 @@ class ApprovedPlans {
         return new Basis(0, costs);
     }
 
-    /** Newest first. */
+    /** Newest first. It can include entries of other years, so callers go by the action's id. */
     private Stream<Map<String, @Nullable Object>> logged(OperatingYear year, String... events) {
-        return history.of(ChangeLog.ofInitiative(year.initiative(), events).about(year.number()), MAX_ENTRIES).stream()
+        return history
+                .of(ChangeLog.ofInitiative(year.initiative(), events).about(year.number()), Integer.MAX_VALUE)
+                .stream()
                 .flatMap(it -> Stream.ofNullable(it.data()));
     }
 

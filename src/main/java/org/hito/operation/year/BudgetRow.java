@@ -19,7 +19,7 @@ public record BudgetRow(
         String name, BigDecimal approved, BigDecimal current, @Nullable BigDecimal spent, @Nullable PlanChange change) {
 
     /** Leaves out the actions that have no money and no change. */
-    static List<BudgetRow> of(YearView year) {
+    static List<BudgetRow> of(YearBudget year) {
         Map<UUID, PlanChange> changes = year.changes().stream().collect(Collectors.toMap(PlanChange::action, it -> it));
         return Stream.concat(
                         year.actions().stream().map(it -> of(it, PlanComparison.cost(it), changes.get(it.id()))),

@@ -72,20 +72,16 @@ public class ReadYear {
     }
 
     public YearView of(OperatingYear operatingYear) {
-        return spentUntil(operatingYear, calendar.today());
-    }
-
-    /** With the expenses up to and including a day. */
-    public YearView spentUntil(OperatingYear operatingYear, LocalDate day) {
-        return of(operatingYear, day, team.readsConfidential(operatingYear.initiative()));
+        return of(operatingYear, team.readsConfidential(operatingYear.initiative()));
     }
 
     /** The year as any council member may read it. */
     YearView forCouncil(OperatingYear operatingYear) {
-        return of(operatingYear, calendar.today(), false);
+        return of(operatingYear, false);
     }
 
-    private YearView of(OperatingYear operatingYear, LocalDate until, boolean readsExpenses) {
+    private YearView of(OperatingYear operatingYear, boolean readsExpenses) {
+        LocalDate until = calendar.today();
         List<FormEntry> formEntries = entries.about(operatingYear.id().toString());
         // A year that is still under way has a report only if it was recalled.
         JsonNode report = operatingYear.status() == YearStatus.APPROVED ? null : newest(formEntries, "report-year");
@@ -124,12 +120,6 @@ public class ReadYear {
         FundingPeriod money = Objects.requireNonNull(
                 funding.until(List.of(initiative), operatingYear.number(), end).get(initiative));
         return toSubmit(operatingYear).reported(summary, money.cash());
-    }
-
-    /** Whether the plan has changes that need the council's approval and do not have it yet. */
-    public boolean hasUnapprovedChanges(OperatingYear operatingYear) {
-        AmendmentStatus status = plans.of(operatingYear).amendment();
-        return status == AmendmentStatus.NEEDED || status == AmendmentStatus.SUBMITTED;
     }
 
     /** Councils read these steps only once they are submitted. */

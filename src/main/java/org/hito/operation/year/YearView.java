@@ -6,7 +6,6 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.hito.finance.totals.PeriodCash;
 import org.hito.operation.plan.ActionDependencies;
 import org.hito.operation.plan.YearAction;
@@ -121,15 +120,15 @@ public record YearView(
     }
 
     public List<BudgetRow> budgetRows() {
-        return BudgetRow.of(this);
+        return budget().rows();
     }
 
-    /** Null if the total of an action is withheld, because subtracting the others would reveal it. */
     public @Nullable BigDecimal totalSpent() {
-        List<YearAction> all = Stream.concat(actions.stream(), dropped.stream()).toList();
-        return all.stream().anyMatch(it -> it.spent() == null)
-                ? null
-                : all.stream().map(YearAction::spent).filter(Objects::nonNull).reduce(BigDecimal.ZERO, BigDecimal::add);
+        return budget().totalSpent();
+    }
+
+    private YearBudget budget() {
+        return new YearBudget(actions, dropped, changes, amendment);
     }
 
     public long done() {

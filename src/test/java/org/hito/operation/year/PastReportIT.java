@@ -6,6 +6,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.util.Map;
+import java.util.UUID;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.text.PDFTextStripper;
@@ -83,9 +84,43 @@ class PastReportIT extends YearTestBase {
         assertThat(pdf(year + "-Q3")).contains("Acciones cumplidas en " + year + ": 1 de 3");
     }
 
-    private String workbook(int period) throws IOException {
+    @Test
+    void aQuarterKeepsItsBudgetWhenThePlanChangesLater() throws IOException {
+        moveTo(LocalDate.of(year, 10, 8));
+        String before = workbook(year + "-Q3");
+
+        send(
+                200,
+                "/records/action/" + actionId(0) + "/correct",
+                Map.of("data", Map.of("money", 80_000_000), "grounds", "Subió el precio"));
+
+        assertThat(workbook(year + "-Q3")).isEqualTo(before);
+        assertThat(pdf(year + "-Q3")).contains("Feria 60.000.000 60.000.000");
+        assertThat(pdf(year)).contains("Feria 60.000.000 80.000.000");
+    }
+
+    @Test
+    void theCouncilCannotSubtractTwoPeriodsToFindAnActionsExpense() throws IOException {
+        LocalDate day = LocalDate.of(year, 9, 1);
+        moveTo(day);
+        String pledge = pledge(90, day);
+        move(pledge, "receipts", 90, day, Map.of());
+        move(pledge, "spendings", 7, day, Map.of("action", actionId(0)));
+        move(pledge, "spendings", 5, day, Map.of("action", actionId(0)));
+        moveTo(LocalDate.of(year, 10, 8));
+
+        String row = "Feria 60.000.000 60.000.000 12.000.000";
+        assertThat(pdf(year + "-Q3")).contains(row);
+        assertThat(pdf(year, creation.chair(stage))).contains(row);
+        assertThat(pdf(year + "-Q3", creation.chair(stage)))
+                .contains("Feria 60.000.000")
+                .doesNotContain(row);
+    }
+
+    private String workbook(Object period) throws IOException {
         StringBuilder text = new StringBuilder();
-        try (ReadableWorkbook workbook = new ReadableWorkbook(new ByteArrayInputStream(report("xlsx", period)))) {
+        try (ReadableWorkbook workbook =
+                new ReadableWorkbook(new ByteArrayInputStream(report("xlsx", period, stage.director())))) {
             for (Sheet sheet : workbook.getSheets().toList()) {
                 sheet.read().forEach(row -> text.append(row.stream()
                                 .map(it -> it == null ? "" : it.getText())
@@ -97,16 +132,20 @@ class PastReportIT extends YearTestBase {
     }
 
     private String pdf(Object period) throws IOException {
-        try (PDDocument pdf = Loader.loadPDF(report("pdf", period))) {
+        return pdf(period, stage.director());
+    }
+
+    private String pdf(Object period, UUID reader) throws IOException {
+        try (PDDocument pdf = Loader.loadPDF(report("pdf", period, reader))) {
             return new PDFTextStripper().getText(pdf).replaceAll("\\s+", " ");
         }
     }
 
-    private byte[] report(String format, Object period) {
+    private byte[] report(String format, Object period, UUID reader) {
         return MockMvcTester.create(mvc)
                 .get()
                 .uri("/api/portfolio/report?format={format}&period={period}", format, period)
-                .with(as.person(stage.director()))
+                .with(as.person(reader))
                 .exchange()
                 .getResponse()
                 .getContentAsByteArray();

@@ -95,10 +95,15 @@ class PlanSpendingIT extends YearTestBase {
     @Test
     void theActionsOfSomebodyWhoLeavesGoToTheDirectorWhoIsAsked() {
         PersonView leaver = people.find(creation.member(stage, "PROFESSIONAL")).orElseThrow();
+        String link = home + "/years/" + year + "/actions/" + actionId(1) + "/link";
+        ActionLinks links = beans.getBean(ActionLinks.class);
+        send(201, link, Map.of());
         send(
                 200,
                 "/records/action/" + actionId(1) + "/correct",
                 Map.of("data", Map.of("owner", leaver.displayName()), "grounds", "La asume"));
+        assertThat(links.of(UUID.fromString(actionId(1)))).isEmpty();
+        send(201, link, Map.of());
 
         Answer.of(
                 mvc,
@@ -110,6 +115,7 @@ class PlanSpendingIT extends YearTestBase {
                 .containsExactly(
                         "Ana", people.find(stage.director()).orElseThrow().displayName(), "Ana");
         assertThat(openTodos()).singleElement().asString().contains("• Misión");
+        assertThat(links.of(UUID.fromString(actionId(1)))).isEmpty();
     }
 
     private JsonNode readByCouncil() {
