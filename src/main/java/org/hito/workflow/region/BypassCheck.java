@@ -1,12 +1,8 @@
 package org.hito.workflow.region;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.Deque;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,9 +12,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.ExclusiveGateway;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
-import org.camunda.bpm.model.bpmn.instance.InclusiveGateway;
-import org.camunda.bpm.model.bpmn.instance.ParallelGateway;
-import org.camunda.bpm.model.bpmn.instance.TerminateEventDefinition;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.hito.workflow.region.FlowIndex.Node;
 
@@ -46,6 +39,7 @@ final class BypassCheck {
     static List<ModelFault> of(String file, ProcessReviews reviews) {
         BypassCheck check = new BypassCheck(file, reviews);
         IneffectiveDecisions decisions = new IneffectiveDecisions(file, reviews);
+        LimitCheck limits = new LimitCheck(file, reviews);
         return Stream.concat(
                         reviews.steps().stream()
                                 .flatMap(it -> check
@@ -59,9 +53,9 @@ final class BypassCheck {
                         reviews.index().nodes().stream()
                                 .flatMap(it -> decisions
                                         .ofVote(it)
-                                        .or(() -> decisions.ofLimit(it))
-                                        .or(() -> decisions.ofTextLimit(it))
-                                        .or(() -> check.interrupted(it))
+                                        .or(() -> limits.of(it))
+                                        .or(() -> decisions.interrupted(it))
+                                        .or(() -> decisions.ofRefusal(it))
                                         .stream()))
                 .toList();
     }
@@ -74,7 +68,7 @@ final class BypassCheck {
                 .map(it -> ModelFault.notice(file, step.getId(), it).along(List.of(step.getId())));
     }
 
-    /** A price under a key of its own does not open the limits that read another. If it is entered after the last approval, nobody sees it either. */
+    /** A price under a key of its own does not open the limits that read another. An earlier approval does not cover it either. */
     private Optional<ModelFault> newFigure(FlowNode step) {
         String id = step.getId();
         return reviews.newFigures(step)
@@ -85,58 +79,17 @@ final class BypassCheck {
                 .map(figure -> ModelFault.notice(file, id, "bypass-new-figure", figure.label())
                         .along(List.of(id)))
                 .or(() -> passedBefore(id)
-                        .filter(it -> isApproval(it)
+                        .filter(it -> reviews.isApproval(it)
                                 && !reviews.isReview(id)
                                 && reviews.newFigures(step).findAny().isPresent())
-                        .findFirst()
-                        .flatMap(passed -> escape(id, this::isApproval)
-                                .map(it -> paths.notice("bypass-late-figure", passed, id, it))));
-    }
-
-    /** A timer or a terminate end can take an open approval away, and the request is approved all the same. */
-    private Optional<ModelFault> interrupted(Node approval) {
-        if (!reviews.isRequest() || !isApproval(approval)) {
-            return Optional.empty();
-        }
-        Set<String> outcomes = favourablePath().stream()
-                .map(index::node)
-                .filter(Node::isOutcome)
-                .map(it -> ElementName.label(it.element()))
-                .collect(Collectors.toSet());
-        Set<String> approved = index.nodes().stream()
-                .filter(it -> it.isOutcome() && outcomes.contains(ElementName.label(it.element())))
-                .map(Node::id)
-                .collect(Collectors.toSet());
-        Set<String> terminating = approved.stream()
-                .filter(it -> !index.node(it)
-                        .element()
-                        .getChildElementsByType(TerminateEventDefinition.class)
-                        .isEmpty())
-                .collect(Collectors.toSet());
-        Stream<List<String>> byTimer = index.triggers(approval.id()).stream()
-                .filter(FlowIndex.Trigger::interrupting)
-                .flatMap(it -> paths
-                        .path(
-                                it.event(),
-                                approved,
-                                node -> reviews.isReview(node.id()) || order.leadsTo(node.id(), approval.id()))
-                        .stream());
-        Stream<List<String>> byOtherBranch = index.nodes().stream()
-                .filter(it -> isConcurrent(it) && it.outgoing().size() > 1 && order.leadsTo(it.id(), approval.id()))
-                .flatMap(it -> paths
-                        .path(
-                                it.id(),
-                                terminating,
-                                node -> order.leadsTo(node.id(), approval.id())
-                                        || (isConcurrent(node) && node.incoming() > 1))
-                        .stream());
-        return Stream.concat(byTimer, byOtherBranch)
-                .findFirst()
-                .map(it -> paths.notice("bypass-interrupted", approval, approval.id(), it));
-    }
-
-    private static boolean isConcurrent(Node node) {
-        return node.element() instanceof ParallelGateway || node.element() instanceof InclusiveGateway;
+                        .flatMap(passed -> escape(
+                                id,
+                                it -> RequestModel.isVote(it.element())
+                                        || isSame(it, passed)
+                                        || order.leadsTo(it.id(), passed.id()))
+                                .map(it -> paths.notice("bypass-late-figure", passed, id, it))
+                                .stream())
+                        .findFirst());
     }
 
     /** A missing answer exceeds no limit. A model whose conditions name {@code null} has provided for it. */
@@ -165,7 +118,7 @@ final class BypassCheck {
         Stream<ModelFault> limits =
                 passedBefore(step).filter(isLimit).flatMap(it -> around(it, step, node -> false, "bypass-limit"));
         Stream<ModelFault> approvals = passedBefore(step)
-                .filter(it -> isApproval(it) && !reviews.later(it.id()).containsAll(edits.values()))
+                .filter(it -> reviews.isApproval(it) && !reviews.later(it.id()).containsAll(edits.values()))
                 .flatMap(it -> around(it, step, limitsReviewer, "bypass-review"));
         // A figure that was worked out from the request is as old as the answers that it was worked out from.
         Stream<ModelFault> figures = passedBefore(step)
@@ -176,7 +129,7 @@ final class BypassCheck {
         return Stream.of(limits, approvals, figures)
                 .flatMap(it -> it)
                 .findFirst()
-                .or(() -> unchecked(step, isLimit.or(this::isApproval)));
+                .or(() -> unchecked(step, isLimit.or(reviews::isApproval)));
     }
 
     /** Nobody looks at the change, although it is a reviewer's, or comes after somebody else's step, such as a signature. */
@@ -220,10 +173,6 @@ final class BypassCheck {
                                 .anyMatch(other -> !other.equals(one) && order.leadsTo(other.target(), second))));
     }
 
-    private boolean isApproval(Node node) {
-        return reviews.isReview(node.id()) || RequestModel.isVote(node.element());
-    }
-
     /** A second task with the same form, a second vote, or a second gateway with the same conditions and steps does as well. */
     private boolean isSame(Node node, Node passed) {
         return node.equals(passed)
@@ -250,33 +199,10 @@ final class BypassCheck {
         if (!reviews.isRequest()) {
             return paths.path(step, ends, closed);
         }
-        Set<String> favourable = favourablePath();
+        Set<String> favourable = paths.reached(index.starts(FlowIndex.PROCESS), Map.of(), it -> false);
         favourable.retainAll(ends);
         boolean mayGiveUp = reviews.isReview(step) || reviews.isCorrection(step);
         return paths.path(step, favourable, closed)
                 .or(() -> mayGiveUp ? Optional.empty() : paths.path(step, ends, closed));
-    }
-
-    /** The nodes that are reached if the council approves, and every reviewer chooses the first option. */
-    private Set<String> favourablePath() {
-        Map<String, Optional<Object>> answers = new HashMap<>(Map.of(RequestModel.APPROVED, Optional.of(true)));
-        reviews.steps().stream()
-                .filter(it -> reviews.isReview(it.getId()))
-                .forEach(review -> reviews.variables().setBy(review.getId()).stream()
-                        .filter(it ->
-                                !it.values().isEmpty() && !reviews.edits(review).containsKey(it.name()))
-                        .filter(it -> MemberCondition.of(it.name()).isEmpty())
-                        .forEach(it ->
-                                answers.put(it.name(), Optional.of(it.values().get(0)))));
-        Set<String> reached = new HashSet<>(index.starts(FlowIndex.PROCESS));
-        Deque<String> pending = new ArrayDeque<>(reached);
-        while (!pending.isEmpty()) {
-            Node node = index.node(pending.pop());
-            List<String> next = index.starts(node.id());
-            (next.isEmpty() ? ProcessPaths.chosen(index.exits(node), answers) : next.stream())
-                    .filter(reached::add)
-                    .forEach(pending::push);
-        }
-        return reached;
     }
 }

@@ -206,6 +206,12 @@ final class DecisionCheck {
         if (shipped != null && NEEDS_A_RESULT.equals(shipped.decision().getId()) && coverage.hasGap()) {
             report("", "dmn-gap");
         }
+        if (shipped == null && table.hitPolicy() == HitPolicy.FIRST) {
+            table.rules().forEach(rule -> coverage.covering(number(rule) - 1)
+                    .findFirst()
+                    .ifPresent(it ->
+                            faults.add(ModelFault.notice(file, rule.id(), "dmn-shadowed", number(rule), it + 1))));
+        }
         boolean unique = table.hitPolicy() == HitPolicy.UNIQUE;
         if (unique || table.hitPolicy() == HitPolicy.ANY) {
             for (Rule rule : table.rules()) {

@@ -1,25 +1,20 @@
 package org.hito.workflow.region;
 
-import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
-import org.hito.workflow.region.CustomVariables.Kind;
-import org.hito.workflow.region.FlowIndex.Flow;
+import org.camunda.bpm.model.bpmn.instance.InclusiveGateway;
+import org.camunda.bpm.model.bpmn.instance.ParallelGateway;
+import org.camunda.bpm.model.bpmn.instance.TerminateEventDefinition;
 import org.hito.workflow.region.FlowIndex.Node;
 
-/** Reports decisions that do not do what they seem to: a vote or review that is ignored, and an amount that falls between two limits. */
+/** Reports a vote or review that cannot stop a request, because its decision is ignored, can be left empty or can be cut short. */
 final class IneffectiveDecisions {
-
-    private static final Pattern NUMBER = Pattern.compile("(?<![\\w.'\"])\\d+(\\.\\d+)?");
-    private static final String ORDER_OPERATOR = "([<>]=?|\\b[lg][te]\\b)";
-    private static final BigDecimal CENT = new BigDecimal("0.01");
 
     private final String file;
     private final ProcessReviews reviews;
@@ -33,49 +28,6 @@ final class IneffectiveDecisions {
         this.index = reviews.index();
         this.order = reviews.order();
         this.paths = new ProcessPaths(file, reviews);
-    }
-
-    /** With {@code amount < 50} and {@code amount > 50}, exactly 50 takes the default flow. */
-    Optional<ModelFault> ofLimit(Node gateway) {
-        Set<String> read = paths.reads(gateway);
-        List<Flow> conditional =
-                index.exits(gateway).stream().filter(it -> !it.isDefault()).toList();
-        if (read.size() != 1 || conditional.size() < 2) {
-            return Optional.empty();
-        }
-        Predicate<BigDecimal> meetsOne =
-                value -> ProcessPaths.chosen(conditional, Map.of(read.iterator().next(), Optional.of(value)))
-                        .findAny()
-                        .isPresent();
-        BigDecimal step = reviews.takesDecimals(read.iterator().next()) ? CENT : BigDecimal.ONE;
-        List<BigDecimal> bounds = conditional.stream()
-                .flatMap(it -> NUMBER.matcher(it.condition()).results())
-                .map(it -> new BigDecimal(it.group()))
-                .toList();
-        return bounds.stream()
-                .flatMap(it -> Stream.of(it, it.add(step)))
-                .filter(it ->
-                        !meetsOne.test(it) && meetsOne.test(it.subtract(step)) && meetsOne.test(it.add(BigDecimal.ONE)))
-                .findFirst()
-                .map(it -> ModelFault.notice(file, gateway.id(), "bypass-gap", it.toPlainString())
-                        .along(List.of(gateway.id())));
-    }
-
-    /** Texts are compared alphabetically, so "100000000" is less than "5000000". */
-    Optional<ModelFault> ofTextLimit(Node gateway) {
-        return gateway.outgoing().stream()
-                .flatMap(flow -> flow.variables().stream().filter(it -> isOrdered(it, flow.condition())))
-                .filter(name -> reviews.variables().named(name).stream()
-                        .anyMatch(it -> it.kind() == Kind.TEXT || it.kind() == Kind.CHOICE))
-                .findFirst()
-                .map(it ->
-                        ModelFault.notice(file, gateway.id(), "bypass-text", it).along(List.of(gateway.id())));
-    }
-
-    private static boolean isOrdered(String variable, String condition) {
-        return Pattern.compile("\\b%1$s\\s*%2$s|%2$s\\s*%1$s\\b".formatted(Pattern.quote(variable), ORDER_OPERATOR))
-                .matcher(condition)
-                .find();
     }
 
     /** With {@code any(verdict == 'NO')}, members who leave the question empty count as if they had approved. */
@@ -167,5 +119,78 @@ final class IneffectiveDecisions {
                                                         Optional.of(decision.values()
                                                                 .get(0))))
                                         .toList()));
+    }
+
+    /** A timer or a terminate end can take an open approval away, and the request is approved all the same. */
+    Optional<ModelFault> interrupted(Node approval) {
+        if (!reviews.isRequest() || !reviews.isApproval(approval)) {
+            return Optional.empty();
+        }
+        Set<String> approved = ends(paths.outcomes(paths.reached(List.of(approval.id()), Map.of(), it -> false)));
+        Set<String> terminating = approved.stream()
+                .filter(it -> !index.node(it)
+                        .element()
+                        .getChildElementsByType(TerminateEventDefinition.class)
+                        .isEmpty())
+                .collect(Collectors.toSet());
+        Stream<List<String>> byTimer = index.triggers(approval.id()).stream()
+                .filter(FlowIndex.Trigger::interrupting)
+                .flatMap(it ->
+                        paths.path(it.event(), approved, node -> order.leadsTo(node.id(), approval.id())).stream());
+        Stream<List<String>> byOtherBranch = index.nodes().stream()
+                .filter(it -> isConcurrent(it) && it.outgoing().size() > 1 && order.leadsTo(it.id(), approval.id()))
+                .flatMap(it -> paths
+                        .path(
+                                it.id(),
+                                terminating,
+                                node -> order.leadsTo(node.id(), approval.id())
+                                        || (isConcurrent(node) && node.incoming() > 1))
+                        .stream());
+        return Stream.concat(byTimer, byOtherBranch)
+                .findFirst()
+                .map(it -> paths.notice("bypass-interrupted", approval, approval.id(), it));
+    }
+
+    private static boolean isConcurrent(Node node) {
+        return node.element() instanceof ParallelGateway || node.element() instanceof InclusiveGateway;
+    }
+
+    /** An answer other than the first, or the council's rejection, leads where an approval does, and nobody else decides on the way. */
+    Optional<ModelFault> ofRefusal(Node approval) {
+        if (!reviews.isRequest() || !reviews.isApproval(approval)) {
+            return Optional.empty();
+        }
+        Stream<Map.Entry<String, Object>> refusals = RequestModel.isVote(approval.element())
+                ? Stream.of(Map.entry(RequestModel.APPROVED, false))
+                : reviews.steps().stream()
+                        .filter(it -> it.getId().equals(approval.id()))
+                        .flatMap(reviews::decisions)
+                        .filter(it -> reviews.variables().withResults(it.name()).size() == 1)
+                        .flatMap(decision ->
+                                decision.values().stream().skip(1).map(it -> Map.entry(decision.name(), it)));
+        return refusals.flatMap(it -> despite(approval, it.getKey(), it.getValue()).stream())
+                .findFirst()
+                .map(it -> paths.notice("bypass-refused", approval, approval.id(), it));
+    }
+
+    private Optional<List<String>> despite(Node approval, String decision, Object answer) {
+        List<String> from = List.of(approval.id());
+        Set<String> approved = paths.outcomes(paths.reached(from, Map.of(), it -> false));
+        Set<String> reached = paths.reached(
+                from,
+                Map.of(decision, Optional.of(answer)),
+                it -> reviews.isApproval(it)
+                        || order.leadsTo(it.id(), approval.id())
+                        || (paths.reads(it).contains(decision) && !paths.readsOnlyDecisions(it)));
+        return paths.outcomes(reached).containsAll(approved)
+                ? paths.path(approval.id(), ends(approved), it -> !reached.contains(it.id()))
+                : Optional.empty();
+    }
+
+    private Set<String> ends(Set<String> outcomes) {
+        return index.nodes().stream()
+                .filter(it -> it.isOutcome() && outcomes.contains(ElementName.label(it.element())))
+                .map(Node::id)
+                .collect(Collectors.toSet());
     }
 }

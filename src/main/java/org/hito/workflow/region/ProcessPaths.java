@@ -3,6 +3,7 @@ package org.hito.workflow.region;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -20,11 +21,16 @@ final class ProcessPaths {
     private final String file;
     private final FlowIndex index;
     private final CustomVariables variables;
+    private final Map<String, Optional<Object>> approving =
+            new HashMap<>(Map.of(RequestModel.APPROVED, Optional.of(true)));
 
     ProcessPaths(String file, ProcessReviews reviews) {
         this.file = file;
         this.index = reviews.index();
         this.variables = reviews.variables();
+        reviews.steps().stream()
+                .flatMap(reviews::decisions)
+                .forEach(it -> approving.put(it.name(), Optional.of(it.values().get(0))));
     }
 
     ModelFault notice(String key, Node passed, String step, List<String> nodes) {
@@ -52,6 +58,40 @@ final class ProcessPaths {
                         variables.ruleTasks().stream()
                                 .filter(it -> it.id().equals(node.id()))
                                 .flatMap(it -> it.inputs().keySet().stream()))
+                .collect(Collectors.toSet());
+    }
+
+    /**
+     * The nodes that can be reached with these answers, if otherwise the council approves and every reviewer chooses the first option.
+     *
+     * @param closed the nodes that are not entered
+     */
+    Set<String> reached(List<String> from, Map<String, Optional<Object>> given, Predicate<Node> closed) {
+        Map<String, Optional<Object>> answers = new HashMap<>(approving);
+        answers.putAll(given);
+        Set<String> reached = new HashSet<>(from);
+        Deque<String> pending = new ArrayDeque<>(from);
+        while (!pending.isEmpty()) {
+            Node node = index.node(pending.pop());
+            List<String> inside = index.starts(node.id());
+            (inside.isEmpty() ? chosen(index.exits(node), answers) : inside.stream())
+                    .filter(it -> !closed.test(index.node(it)) && reached.add(it))
+                    .forEach(pending::push);
+        }
+        return reached;
+    }
+
+    /** Whether the node reads nothing but the decisions of reviews and votes. */
+    boolean readsOnlyDecisions(Node node) {
+        return approving.keySet().containsAll(reads(node));
+    }
+
+    /** The names of the ends among the nodes. */
+    Set<String> outcomes(Set<String> nodes) {
+        return nodes.stream()
+                .map(index::node)
+                .filter(Node::isOutcome)
+                .map(it -> ElementName.label(it.element()))
                 .collect(Collectors.toSet());
     }
 

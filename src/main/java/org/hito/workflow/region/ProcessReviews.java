@@ -86,6 +86,29 @@ final class ProcessReviews {
         return reviewForms.containsKey(id);
     }
 
+    /** A review, or the council's vote. */
+    boolean isApproval(Node node) {
+        return isReview(node.id()) || RequestModel.isVote(node.element());
+    }
+
+    /** The choices with which a review decides. */
+    Stream<Variable> decisions(FlowNode review) {
+        return own.setBy(review.getId()).stream()
+                .filter(it -> isReview(review.getId())
+                        && !it.values().isEmpty()
+                        && !edits(review).containsKey(it.name()))
+                .filter(it -> MemberCondition.of(it.name()).isEmpty());
+    }
+
+    /** Whether the amount's currency is another answer, which no condition reads. */
+    boolean ignoresCurrency(String key) {
+        return nested(steps.stream().flatMap(this::fields))
+                .anyMatch(it -> it.path().equals(key)
+                        && it.currency().isEmpty()
+                        && Stream.ofNullable(it.properties().get("currency"))
+                                .anyMatch(choice -> !own.names().contains(choice)));
+    }
+
     Stream<Map.Entry<String, FormRole>> roles() {
         Stream<Map.Entry<String, FormRole>> ofSteps = steps.stream()
                 .filter(it -> isOwnForm(ModelFiles.formRef(it)))
@@ -162,10 +185,12 @@ final class ProcessReviews {
                 .filter(it -> !edits(step).containsKey(it));
     }
 
-    /** The figures that a step of a request asks for under a new key. */
+    /** The figures that a step of a request asks for under a new key. In the start form, the amounts of money that no limit reads. */
     Stream<FormField> newFigures(FlowNode step) {
         return nested(fields(step))
-                .filter(it -> isFigure(it) && !ModelFiles.formRef(step).equals(startForm))
+                .filter(it -> isFigure(it)
+                        && (!ModelFiles.formRef(step).equals(startForm)
+                                || (it.currency().isPresent() && !limited().contains(it.path()))))
                 .filter(it -> !edits(step).containsKey(it.path()));
     }
 

@@ -56,6 +56,13 @@ final class RuleCoverage {
         return common.stream().filter(it -> it > rule);
     }
 
+    /** The earlier rules that match all inputs that this one does. */
+    IntStream covering(int rule) {
+        BitSet common = allRules();
+        matches.stream().flatMap(Set::stream).filter(it -> it.get(rule)).forEach(common::and);
+        return common.stream().filter(it -> it < rule);
+    }
+
     /** Whether some inputs match no rule. The work grows exponentially with the number of columns. */
     boolean hasGap() {
         return hasGap(0, allRules());

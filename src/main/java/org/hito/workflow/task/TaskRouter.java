@@ -131,13 +131,15 @@ class TaskRouter {
                                 : reviews.history(businessKey).writers());
             }
             UUID initiative = Objects.requireNonNull(scope.initiative());
+            Initiative owner = initiatives.get(initiative);
             if (!assignment.includesDirector()) {
                 removals.removers(initiative, businessKey, assignment.groups(), pending).stream()
+                        .flatMap(it -> Stream.of(it, owner.director()))
                         .filter(it -> !holdsWithout(TEAM_ROLES, it, assignment, scope))
                         .forEach(excluded::add);
             }
             // An acting director acts in the name of the director, who also chose them.
-            Initiative owner = initiatives.get(initiative);
+
             if (excluded.contains(owner.director())
                     && !excluded.contains(owner.directing())
                     && !holdsWithout(Set.of(TeamRole.DIRECTOR.modelName()), owner.directing(), assignment, scope)) {

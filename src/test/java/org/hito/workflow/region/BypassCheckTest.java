@@ -435,6 +435,78 @@ class BypassCheckTest {
         assertThat(keys(drawn)).isEqualTo(notice);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "amount > 1, amount > 5 or purpose == 'Exterior', bypass-shadowed",
+        "amount > 1 and amount <= 5, amount > 5 and amount <= 50, bypass-larger",
+        "amount <= 5, amount >= 50, bypass-larger",
+        "amount > 1 and amount <= 5, amount > 5, ''"
+    })
+    void aLargerAmountMustNotNeedLess(String reviewed, String voted, String notice) {
+        request.gateway("Limit")
+                .review("Boss", "director")
+                .vote("Vote")
+                .flows("Start > Limit", "Limit > Boss : " + reviewed, "Limit > Vote : " + voted, "Limit > Yes")
+                .flows("Boss? > No", "Boss? > Yes : boss == 'APPROVE'", "Vote? > No", "Vote? > Yes : councilApproved");
+
+        assertThat(keys(request)).isEqualTo(notice);
+    }
+
+    @Test
+    void aReturnThatTakesTheDefaultFlowToApprovalIsReported() {
+        request.review("Boss", "director").flows("Start > Boss", "Boss? > Yes", "Boss? > No : boss == 'DENY'");
+
+        assertThat(keys(request)).isEqualTo("bypass-refused");
+    }
+
+    @Test
+    void aLaterReviewDoesNotMakeUpForAVoteThatSawNoPrice() {
+        request.vote("Vote")
+                .task("Quote", "secretary", PRICE)
+                .review("Boss", "director")
+                .flows(
+                        "Start > Vote",
+                        "Vote? > No",
+                        "Vote? > Quote : councilApproved",
+                        "Quote > Boss",
+                        "Boss? > No",
+                        "Boss? > Yes : boss == 'APPROVE'");
+
+        assertThat(keys(request)).isEqualTo("bypass-late-figure");
+    }
+
+    @Test
+    void aLimitThatIgnoresTheCurrencyIsReported() {
+        request.asking(
+                        "{'type':'number','key':'cost','label':'Costo','validate':{'required':true},'properties':{'currency':'unit'}},"
+                                + "{'type':'select','key':'unit','label':'Moneda','values':[{'value':'COP','label':'COP'},{'value':'USD','label':'USD'}]}")
+                .gateway("Limit")
+                .vote("Vote")
+                .flows(
+                        "Start > Limit",
+                        "Limit > Yes",
+                        "Limit > Vote : cost > 5",
+                        "Vote? > No",
+                        "Vote? > Yes : councilApproved");
+
+        assertThat(keys(request)).isEqualTo("bypass-currency");
+    }
+
+    @Test
+    void aSecondAmountOfTheStartFormThatNoLimitReadsIsReported() {
+        request.asking("{'type':'number','key':'other','label':'Otros costos','properties':{'currency':'COP'}}")
+                .gateway("Limit")
+                .vote("Vote")
+                .flows(
+                        "Start > Limit",
+                        "Limit > Yes",
+                        "Limit > Vote : amount > 5",
+                        "Vote? > No",
+                        "Vote? > Yes : councilApproved");
+
+        assertThat(keys(request)).isEqualTo("bypass-new-figure");
+    }
+
     private static String keys(DrawnRequest drawn) {
         return bypasses(drawn).stream().map(ModelFault::key).collect(Collectors.joining(", "));
     }

@@ -87,6 +87,12 @@ class LogicCheckTest {
         assertThat(problems(asking(AMOUNT, CHECKBOX).decide(table).files())).contains(problem);
     }
 
+    @Test
+    void aRuleThatAnEarlierOneAlwaysOverridesGetsANotice() {
+        String table = table("amount", "double", "> 1", "> 5").replace("id='Table'", "id='Table' hitPolicy='FIRST'");
+        assertThat(problems(asking(AMOUNT, CHECKBOX).decide(table).files())).contains("NOTICE dmn-shadowed");
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
