@@ -19,6 +19,19 @@ document.addEventListener("focusout", (event) => {
 // Other scripts fill several fields at once, and the browser restores them when the user comes back to a page.
 for (const type of ["input", "change", "hito:rows", "pageshow"]) {
   window.addEventListener(type, () => document.querySelectorAll("input[data-amount]").forEach(showWords));
+  window.addEventListener(type, () => document.querySelectorAll("[data-sum]").forEach(showTotal));
+}
+
+/** Hides the total while an amount is written in a way that only the server reads, such as "5 millones". */
+function showTotal(total) {
+  const values = [...total.parentElement.querySelectorAll("input[data-summand]")]
+    .filter((field) => field.dataset.summand === total.dataset.sum && field.value.trim())
+    .map((field) => plain(field.value.replace("$", "")));
+  total.hidden = values.length === 0 || values.includes(null);
+  if (!total.hidden) {
+    const sum = values.reduce((all, value) => all + Number(value.replace(decimal, ".")), 0);
+    total.querySelector("strong").textContent = sum.toLocaleString(language, { maximumFractionDigits: 2 });
+  }
 }
 
 function showWords(field) {

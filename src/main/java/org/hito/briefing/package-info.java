@@ -14,6 +14,7 @@
             "dashboard :: status",
             "document",
             "finance :: contribution",
+            "finance :: totals",
             "form",
             "initiative",
             "initiative :: document",

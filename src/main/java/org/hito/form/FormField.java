@@ -45,6 +45,8 @@ public record FormField(
      */
     static final String CURRENCY = "currency";
 
+    private static final String TOTAL = "total";
+
     /** The property with the unit shown beside a number. */
     static final String UNIT = "unit";
 
@@ -133,6 +135,11 @@ public record FormField(
 
     boolean money() {
         return properties.containsKey(CURRENCY);
+    }
+
+    /** Whether its list shows the total of this amount while the user types. That needs one currency for all rows. */
+    public boolean isSummed() {
+        return properties.containsKey(TOTAL) && !readonly && currency().isPresent();
     }
 
     /** How many decimals typed text can have. Money has two at most, so 500.000 is half a million. */

@@ -150,6 +150,14 @@ class NotificationRulesTest {
         rounds.run();
         assertThat(door.to(secretary)).extracting(Mail::subject).containsExactly("Acta núm. 1 por firmar: C");
         assertThat(door.gone).hasSize(3);
+
+        for (int day = 0; day < 2; day++) {
+            clock.advance(Duration.ofDays(21));
+            rounds.runTimedWork();
+            rounds.run();
+        }
+        assertThat(door.to(secretary))
+                .anyMatch(it -> it.kind().equals(Mail.DAILY) && it.plain().contains("/minutes/" + minutes));
     }
 
     @Test

@@ -23,6 +23,8 @@ import org.hito.council.item.ItemKind;
 import org.hito.council.round.RoundList;
 import org.hito.dashboard.status.Health;
 import org.hito.dashboard.status.InitiativeHealth;
+import org.hito.finance.totals.FundingPeriod;
+import org.hito.finance.totals.FundingPeriods;
 import org.hito.workflow.task.AnswerDifference;
 import org.springframework.stereotype.Component;
 import tools.jackson.core.JacksonException;
@@ -44,6 +46,7 @@ public class Briefs {
     private final PreviousDecisionSections previousDecisionSections;
     private final BriefTexts texts;
     private final OutdatedOpinions outdatedOpinions;
+    private final FundingPeriods funding;
 
     Briefs(
             List<SubmissionReader> readers,
@@ -52,7 +55,8 @@ public class Briefs {
             Consultations consultations,
             PreviousDecisionSections previousDecisionSections,
             BriefTexts texts,
-            OutdatedOpinions outdatedOpinions) {
+            OutdatedOpinions outdatedOpinions,
+            FundingPeriods funding) {
         this.readers = readers;
         this.rounds = rounds;
         this.health = health;
@@ -60,6 +64,7 @@ public class Briefs {
         this.previousDecisionSections = previousDecisionSections;
         this.texts = texts;
         this.outdatedOpinions = outdatedOpinions;
+        this.funding = funding;
     }
 
     /** The caller has checked that the user sees the item and is not recused from it. */
@@ -74,7 +79,9 @@ public class Briefs {
                 Optional.ofNullable(health.of(List.of(initiative)).get(initiative));
         List<Line> amounts = new ArrayList<>(facts.map(Facts::amounts).orElse(List.of()));
         if (item.kind() != ItemKind.PROJECT) {
-            status.ifPresent(it -> it.money().forEach(money -> amounts.add(funds(money))));
+            status.ifPresent(it -> amounts.addAll(YearReader.yearOf(item)
+                    .map(year -> fundsOfYear(initiative, year))
+                    .orElseGet(() -> funds(it))));
         }
         List<Section> summary = List.of(
                 section("brief.amounts", amounts),
@@ -108,11 +115,27 @@ public class Briefs {
         }
     }
 
-    private Line funds(Health.Money money) {
+    private List<Line> funds(Health status) {
+        return status.money().stream()
+                .map(it -> funds(texts.get("brief.funds.title", it.currency()), it, true))
+                .toList();
+    }
+
+    /** Until a plan is approved, the year's need is only the estimate of phase III, and the plan's own cost says more. */
+    private List<Line> fundsOfYear(UUID initiative, int year) {
+        FundingPeriod period = funding.of(initiative, year);
+        return period.totals().stream()
+                .map(Health.Money::of)
+                .map(it ->
+                        funds(texts.get("brief.funds.year", String.valueOf(year), it.currency()), it, period.planned()))
+                .toList();
+    }
+
+    private Line funds(String title, Health.Money money, boolean withNeed) {
         return Line.of(
-                texts.get("brief.funds.title", money.currency()),
+                title,
                 texts.get(
-                        money.needed() == null ? "brief.funds" : "brief.funds.needed",
+                        withNeed && money.needed() != null ? "brief.funds.needed" : "brief.funds",
                         texts.number(money.pledged()),
                         texts.number(money.received()),
                         texts.number(money.needed()),

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.briefing.brief.Brief.Line;
@@ -26,6 +27,8 @@ import tools.jackson.databind.json.JsonMapper;
  */
 @Component
 class YearReader implements SubmissionReader {
+
+    private static final Pattern YEAR_DOCUMENT = Pattern.compile("/years/(\\d{4})/");
 
     private final VisibleYears years;
     private final RoundAccess rounds;
@@ -49,14 +52,21 @@ class YearReader implements SubmissionReader {
     @Override
     public Optional<Facts> read(Item item, UUID initiative) {
         return years.of(initiative).stream()
-                .filter(operatingYear -> item.papers().stream()
-                        .anyMatch(it -> it.href().contains("/years/" + operatingYear.number() + "/")))
+                .filter(operatingYear -> yearOf(item).equals(Optional.of(operatingYear.number())))
                 .findFirst()
                 .map(years::papers)
                 .flatMap(all -> all.stream()
                         .filter(it -> item.id().equals(it.item()))
                         .findFirst()
                         .map(it -> facts(it, all)));
+    }
+
+    /** The year of a plan, an amendment or an annual report. Empty for other matters. */
+    static Optional<Integer> yearOf(Item item) {
+        return item.papers().stream()
+                .flatMap(it -> YEAR_DOCUMENT.matcher(it.href()).results())
+                .map(it -> Integer.valueOf(it.group(1)))
+                .findFirst();
     }
 
     private Facts facts(YearDocument document, List<YearDocument> all) {

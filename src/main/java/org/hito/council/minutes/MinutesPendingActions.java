@@ -3,24 +3,20 @@ package org.hito.council.minutes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import org.hito.command.Commands;
 import org.hito.workflow.task.PendingAction;
 import org.hito.workflow.task.PendingActions;
-import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /** Lists the minutes that the current user has to approve or sign, as pending actions. */
 @Component
 class MinutesPendingActions implements PendingActions {
 
-    private final JdbcClient jdbc;
     private final MinutesTable table;
     private final MinutesContext.Loader contexts;
     private final Commands commands;
 
-    MinutesPendingActions(JdbcClient jdbc, MinutesTable table, MinutesContext.Loader contexts, Commands commands) {
-        this.jdbc = jdbc;
+    MinutesPendingActions(MinutesTable table, MinutesContext.Loader contexts, Commands commands) {
         this.table = table;
         this.contexts = contexts;
         this.commands = commands;
@@ -28,10 +24,7 @@ class MinutesPendingActions implements PendingActions {
 
     @Override
     public List<PendingAction> mine() {
-        List<UUID> unsigned = jdbc.sql("SELECT id FROM council_minutes WHERE status <> 'SIGNED' ORDER BY drafted_at")
-                .query(UUID.class)
-                .list();
-        return table.all(unsigned).stream()
+        return table.unsigned().stream()
                 .flatMap(minutes -> awaited(contexts.of(minutes)).stream().map(act -> line(minutes, act)))
                 .toList();
     }

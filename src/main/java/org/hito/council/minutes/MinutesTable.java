@@ -264,4 +264,11 @@ class MinutesTable {
                 .query(String.class)
                 .optional();
     }
+
+    /** Oldest first. */
+    List<Minutes> unsigned() {
+        return all(jdbc.sql("SELECT id FROM council_minutes WHERE status <> 'SIGNED' ORDER BY drafted_at")
+                .query((row, n) -> row.getObject(1, UUID.class))
+                .list());
+    }
 }

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.WorkingDays;
-import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /** Finds the minutes that have waited too long for the chair's approval or for a signature, for reminders. */
@@ -16,7 +15,6 @@ public class UnsignedMinutes {
 
     public record Late(UUID id, LocalDate due) {}
 
-    private final JdbcClient jdbc;
     private final MinutesTable table;
     private final MinutesOnAgenda agenda;
     private final MinutesDraftService drafts;
@@ -24,13 +22,11 @@ public class UnsignedMinutes {
     private final CommunityCalendar calendar;
 
     UnsignedMinutes(
-            JdbcClient jdbc,
             MinutesTable table,
             MinutesOnAgenda agenda,
             MinutesDraftService drafts,
             WorkingDays days,
             CommunityCalendar calendar) {
-        this.jdbc = jdbc;
         this.table = table;
         this.agenda = agenda;
         this.drafts = drafts;
@@ -39,10 +35,7 @@ public class UnsignedMinutes {
     }
 
     public List<Late> late() {
-        List<UUID> unsigned = jdbc.sql("SELECT id FROM council_minutes WHERE status <> 'SIGNED'")
-                .query((row, n) -> row.getObject(1, UUID.class))
-                .list();
-        return table.all(unsigned).stream()
+        return table.unsigned().stream()
                 .filter(it -> due(it).isBefore(calendar.today()) && canProceed(it))
                 .map(it -> new Late(it.id(), due(it)))
                 .toList();

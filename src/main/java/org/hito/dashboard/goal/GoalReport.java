@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.hito.dashboard.status.DatedFacts;
 import org.hito.dashboard.status.RecordStatus;
 import org.hito.dashboard.status.RecordStatuses;
 import org.hito.initiative.InitiativeList;
@@ -37,8 +38,13 @@ public class GoalReport {
 
     /** One row for each active goal, and a last one for the work without any. Empty if there are no active goals. */
     public List<GoalProgress> of(List<UUID> ids) {
+        return asOf(ids, null);
+    }
+
+    /** @param dated see {@link RecordStatuses#in} */
+    public List<GoalProgress> asOf(List<UUID> ids, @Nullable DatedFacts dated) {
         List<Goal> active = goals.active();
-        return active.isEmpty() ? List.of() : group(active, ids);
+        return active.isEmpty() ? List.of() : group(active, ids, dated);
     }
 
     /** The same for all of the user's initiatives. */
@@ -57,10 +63,10 @@ public class GoalReport {
     /** One row, for one page of the initiatives that contribute to the goal. The goal may be retired. */
     public PageOf<GoalProgress> page(Goal goal, @Nullable String after, int limit) {
         return links.initiatives(goal, after, limit)
-                .with(ids -> group(List.of(goal), ids).subList(0, 1));
+                .with(ids -> group(List.of(goal), ids, null).subList(0, 1));
     }
 
-    private List<GoalProgress> group(List<Goal> shown, List<UUID> ids) {
+    private List<GoalProgress> group(List<Goal> shown, List<UUID> ids, @Nullable DatedFacts dated) {
         Map<UUID, List<RecordStatus>> byGoal = new HashMap<>();
         shown.forEach(it -> byGoal.put(it.id(), new ArrayList<>()));
         List<RecordStatus> unlinked = new ArrayList<>();
@@ -68,7 +74,7 @@ public class GoalReport {
             if (from > 0) {
                 RequestCache.clear();
             }
-            List<RecordStatus> work = statuses.in(ids.subList(from, Math.min(from + PageLimit.MAX, ids.size())));
+            List<RecordStatus> work = statuses.in(ids.subList(from, Math.min(from + PageLimit.MAX, ids.size())), dated);
             Map<UUID, List<Goal>> goalsOf =
                     links.ofEach(work.stream().map(RecordStatus::id).toList());
             for (RecordStatus record : work) {

@@ -60,8 +60,26 @@ public class FundingTables {
                         text.get("report.funding", String.valueOf(summary.year()), total.currency()),
                         COVERAGE,
                         rows,
-                        "")
+                        summary.lines().stream()
+                                .flatMap(it -> cashBeyondPledges(
+                                        it.initiative().name(), summary.fundsOf(it), total.currency()))
+                                .collect(Collectors.joining(" ")))
                 .withTotal();
+    }
+
+    /** A gap counts only the pledges that are due in its year, so it can be wide although earlier pledges paid for the year. */
+    private Stream<String> cashBeyondPledges(String initiative, YearFunds funds, String currency) {
+        boolean hasGap = funds.money().stream()
+                .anyMatch(it -> it.currency().equals(currency) && it.gap().signum() > 0);
+        return funds.cash().stream()
+                .filter(it -> hasGap
+                        && !it.projects()
+                        && it.currency().equals(currency)
+                        && it.opening().add(it.received()).compareTo(it.pledged()) > 0)
+                .map(it -> text.get(
+                        "report.funding.cash",
+                        initiative,
+                        text.format(it.opening().add(it.received()))));
     }
 
     /** Operations beside projects. */

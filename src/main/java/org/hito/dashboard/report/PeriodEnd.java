@@ -12,7 +12,7 @@ import org.springframework.stereotype.Component;
 
 /** Reads the records as they were stored at the end of a report's period. */
 @Component
-public class PeriodEnd {
+class PeriodEnd {
 
     private final AsOfReader asOf;
     private final CommunityCalendar calendar;
@@ -43,10 +43,5 @@ public class PeriodEnd {
     /** Also empty if the period ends with its year, for which all changes of that year's plan count. */
     <T> Optional<T> readInYear(ReportPeriod period, Supplier<T> work) {
         return period.endsYear() ? Optional.empty() : read(period, work);
-    }
-
-    /** Reads the current records where {@link #read} has none. */
-    public <T> T readOrToday(ReportPeriod period, Supplier<T> work) {
-        return read(period, work).orElseGet(work);
     }
 }

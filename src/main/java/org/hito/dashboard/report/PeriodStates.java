@@ -20,6 +20,7 @@ import org.hito.operation.year.RunningYear;
 import org.hito.operation.year.RunningYears;
 import org.hito.results.reading.RateIndicators;
 import org.hito.results.reading.RatedIndicator;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
@@ -29,13 +30,17 @@ import org.springframework.stereotype.Component;
 @Component
 class PeriodStates {
 
-    /** @param recorded the initiatives that Hito knew at the end of a past period */
+    /**
+     * @param recorded the initiatives that Hito knew at the end of a past period
+     * @param dated null if the period ends today
+     */
     record PeriodState(
             List<Timeline.Line> lines,
             List<PendingDecision> pending,
             Map<UUID, RunningYear> years,
             Map<UUID, List<RatedIndicator>> indicators,
-            Set<UUID> recorded) {}
+            Set<UUID> recorded,
+            @Nullable DatedFacts dated) {}
 
     private final PeriodEnd periodEnd;
     private final Timeline timeline;
@@ -76,8 +81,9 @@ class PeriodStates {
                 today,
                 pending.of(today),
                 years.in(ids(today), period.year()),
-                indicators.until(open(today), period.to()),
-                Set.of());
+                indicators.until(open(today), period.to(), Map.of()),
+                Set.of(),
+                null);
     }
 
     Map<UUID, YearFunds> funds(List<UUID> ids, ReportPeriod period) {
@@ -109,7 +115,7 @@ class PeriodStates {
                 dated));
         Map<UUID, List<RatedIndicator>> ofOpen = new HashMap<>(dated.indicators());
         ofOpen.keySet().retainAll(open(lines));
-        return new PeriodState(lines, waiting, dated.years(), ofOpen, known);
+        return new PeriodState(lines, waiting, dated.years(), ofOpen, known, dated);
     }
 
     private List<Timeline.Line> rated(List<Timeline.Line> lines, DatedFacts dated) {
@@ -139,7 +145,15 @@ class PeriodStates {
 
     /** Leaves out the indicators that had no value yet, which may have been defined later. */
     private Map<UUID, List<RatedIndicator>> measured(List<UUID> ids, ReportPeriod period) {
-        return indicators.until(ids, period.to()).values().stream()
+        return indicators
+                .until(
+                        ids,
+                        period.to(),
+                        periodEnd
+                                .read(period, () -> indicators.definitions(ids))
+                                .orElse(Map.of()))
+                .values()
+                .stream()
                 .flatMap(List::stream)
                 .filter(it -> it.values().stream().anyMatch(value -> !value.on().isAfter(period.to())))
                 .collect(Collectors.groupingBy(it -> it.indicator().initiative()));

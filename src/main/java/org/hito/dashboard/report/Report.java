@@ -1,6 +1,7 @@
 package org.hito.dashboard.report;
 
 import java.util.List;
+import org.hito.dashboard.goal.GoalProgress;
 
 /**
  * The content of the management report on several initiatives, from which the PDF and the workbook are written.
@@ -12,4 +13,5 @@ public record Report(
         ReportPeriod decisions,
         ExecutiveSummary summary,
         List<ReportChapter> chapters,
-        ReportAchievements achievements) {}
+        ReportAchievements achievements,
+        List<GoalProgress> goals) {}

@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.hito.dashboard.goal.GoalProgress;
+import org.hito.dashboard.goal.GoalReport;
 import org.hito.dashboard.timeline.Timeline;
 import org.hito.initiative.InitiativeList;
 import org.hito.operation.year.RunningYear;
@@ -28,6 +30,7 @@ public class ReportLoader {
             ExecutiveSummary summary,
             ReportAchievements achievements,
             Map<UUID, List<RatedIndicator>> indicators,
+            List<GoalProgress> goals,
             boolean complete) {}
 
     private record Loaded(ExecutiveSummary summary, ReportAchievements achievements, PeriodStates.PeriodState state) {}
@@ -45,6 +48,8 @@ public class ReportLoader {
     private final ReportProgress progress;
     private final AchievementLoader achievements;
     private final CommunityCalendar calendar;
+    private final GoalReport goalReport;
+    private final PeriodEnd periodEnd;
 
     ReportLoader(
             Timeline timeline,
@@ -54,7 +59,9 @@ public class ReportLoader {
             ProjectList projects,
             ReportProgress progress,
             AchievementLoader achievements,
-            CommunityCalendar calendar) {
+            CommunityCalendar calendar,
+            GoalReport goalReport,
+            PeriodEnd periodEnd) {
         this.timeline = timeline;
         this.states = states;
         this.chapters = chapters;
@@ -63,6 +70,8 @@ public class ReportLoader {
         this.progress = progress;
         this.achievements = achievements;
         this.calendar = calendar;
+        this.goalReport = goalReport;
+        this.periodEnd = periodEnd;
     }
 
     /** Summarises the first initiatives by name, so that a page stays fast with any number of them. */
@@ -71,7 +80,11 @@ public class ReportLoader {
         PageOf<Timeline.Line> page = timeline.page(filter.forReport(), null, limit, 0);
         Loaded loaded = load(page.items(), period);
         return new Preview(
-                loaded.summary(), loaded.achievements(), loaded.state().indicators(), page.next() == null);
+                loaded.summary(),
+                loaded.achievements(),
+                loaded.state().indicators(),
+                goals(loaded, period),
+                page.next() == null);
     }
 
     @Transactional(readOnly = true)
@@ -91,7 +104,7 @@ public class ReportLoader {
                     decided));
             progress.update(LOADED * all.size() / lines.size());
         }
-        return new Report(period, decided, loaded.summary(), all, loaded.achievements());
+        return new Report(period, decided, loaded.summary(), all, loaded.achievements(), goals(loaded, period));
     }
 
     private Loaded load(List<Timeline.Line> today, ReportPeriod period) {
@@ -118,12 +131,19 @@ public class ReportLoader {
                 state);
     }
 
+    private List<GoalProgress> goals(Loaded loaded, ReportPeriod period) {
+        List<UUID> ids = PeriodStates.ids(loaded.summary().lines());
+        return periodEnd
+                .read(period, () -> goalReport.asOf(ids, loaded.state().dated()))
+                .orElseGet(() -> goalReport.of(ids));
+    }
+
     /** Without the plans from which the reader is recused. */
     private PeriodStates.PeriodState readable(PeriodStates.PeriodState state) {
         Map<UUID, RunningYear> years = new HashMap<>(state.years());
         years.keySet().retainAll(visibleYears.readableAmong(years.keySet()));
         return new PeriodStates.PeriodState(
-                state.lines(), state.pending(), years, state.indicators(), state.recorded());
+                state.lines(), state.pending(), years, state.indicators(), state.recorded(), state.dated());
     }
 
     private Map<UUID, PeriodResults> results(List<UUID> ids, PeriodStates.PeriodState state, ReportPeriod period) {

@@ -124,13 +124,16 @@ public class ReportPdf {
         tables.removeIf(it -> it.rows().isEmpty() && it.note().isEmpty());
         ReportAchievements.Numbers total = report.achievements().total();
         return ReportPdfPart.of(
-                text.get("report.summary"),
-                Stream.concat(
-                                achievements.headlines(summary.totalResults()).stream(),
-                                achievements.totalHeadlines(report.achievements()).stream())
-                        .toList(),
-                achievements.note(total),
-                tables);
+                        text.get("report.summary"),
+                        Stream.concat(
+                                        achievements.headlines(summary.totalResults()).stream(),
+                                        achievements.totalHeadlines(report.achievements()).stream())
+                                .toList(),
+                        achievements.note(total),
+                        tables)
+                .leadingWith(
+                        chapters.newestComment(report).orElse(null),
+                        chapters.firstChart(report).stream().toList());
     }
 
     private ReportTable statuses(ExecutiveSummary summary) {

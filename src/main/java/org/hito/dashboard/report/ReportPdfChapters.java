@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -103,10 +104,7 @@ class ReportPdfChapters {
                         .map(this::chart)
                         .toList();
         List<Block> blocks = new ArrayList<>();
-        charts.stream()
-                .limit(1)
-                .forEach(it -> blocks.add(new Block(
-                        text.table(text.get("report.main-indicator"), List.of(), List.of(), ""), List.of(it))));
+        charts.stream().limit(1).forEach(it -> blocks.add(leadChart(text.get("report.main-indicator"), it)));
         ORDER.stream()
                 .filter(it -> it != ReportSection.MILESTONES || !created)
                 .filter(it ->
@@ -129,6 +127,33 @@ class ReportPdfChapters {
                 item.numbers().salesWithheld() ? achievements.note(item.numbers()) : "",
                 quote(item.comment()),
                 blocks);
+    }
+
+    /** For the summary: the first chart of the report. */
+    Optional<Block> firstChart(Report report) {
+        return report.chapters().stream()
+                .flatMap(chapter -> figures.of(chapter.indicators()).stream()
+                        .limit(1)
+                        .map(it -> leadChart(
+                                text.get("report.main-indicator") + " · "
+                                        + chapter.line().initiative().name(),
+                                chart(it))))
+                .findFirst();
+    }
+
+    private Block leadChart(String title, Chart chart) {
+        return new Block(text.table(title, List.of(), List.of(), ""), List.of(chart));
+    }
+
+    /** For the summary: the first paragraph of the newest comment. */
+    Optional<Quote> newestComment(Report report) {
+        return report.achievements().initiatives().stream()
+                .filter(it -> it.comment() != null)
+                .max(Comparator.comparing(
+                        it -> Objects.requireNonNull(it.comment()).writtenOn()))
+                .flatMap(item -> Optional.ofNullable(quote(item.comment()))
+                        .map(it -> new Quote(
+                                it.paragraphs().stream().limit(1).toList(), item.name() + " · " + it.byline())));
     }
 
     private Stream<ReportTable> tables(Report report, ReportChapter chapter, ReportSection section) {

@@ -1,6 +1,7 @@
 package org.hito.dashboard.report;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.hito.dashboard.report.AchievementRows.Headline;
 import org.jspecify.annotations.Nullable;
 
@@ -37,5 +38,16 @@ record ReportPdfPart(
                 remark,
                 null,
                 tables.stream().map(it -> new Block(it, List.of())).toList());
+    }
+
+    ReportPdfPart leadingWith(@Nullable Quote quote, List<Block> first) {
+        return new ReportPdfPart(
+                name,
+                status,
+                note,
+                headlines,
+                remark,
+                quote,
+                Stream.concat(first.stream(), blocks.stream()).toList());
     }
 }

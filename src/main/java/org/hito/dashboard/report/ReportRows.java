@@ -27,6 +27,7 @@ import org.hito.results.indicator.Baseline;
 import org.hito.results.indicator.Target;
 import org.hito.results.measurement.Measurement;
 import org.hito.results.reading.RatedIndicator;
+import org.hito.results.reading.Reading;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -193,7 +194,10 @@ class ReportRows {
                 last == null ? null : last.on(),
                 target == null ? null : target.value(),
                 target == null ? null : target.by(),
-                text.get("status." + read.reading()));
+                text.get(
+                        read.reading() == Reading.NO_DATA && read.expected() != null
+                                ? "report.reading.outdated"
+                                : "status." + read.reading()));
     }
 
     private List<Object> project(Timeline.Line line, ProjectSummary project) {

@@ -29,6 +29,7 @@ import org.hito.project.register.ProjectSummary;
 import org.hito.results.reading.RatedIndicator;
 import org.hito.results.reading.Reading;
 import org.hito.workflow.engine.Decisions;
+import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
@@ -75,9 +76,11 @@ public class RecordStatuses {
     /**
      * The actions of the running year, the projects that were not cancelled, and the indicators. Closed initiatives are left out, and
      * so are records that the user may not read today.
+     *
+     * @param dated for a read as of a past day, what was typed later about the time until then
      */
     @Transactional(readOnly = true)
-    public List<RecordStatus> in(Collection<UUID> ids) {
+    public List<RecordStatus> in(Collection<UUID> ids, @Nullable DatedFacts dated) {
         List<Initiative> all = initiatives.all(ids);
         Map<UUID, Sight> sights = new HashMap<>(access.sights(all));
         sights.values().removeAll(Set.of(Sight.NAME, Sight.NONE));
@@ -90,8 +93,9 @@ public class RecordStatuses {
         Map<UUID, List<ProjectSummary>> projectsOf = readableProjects(sights.keySet());
         AlertSeverityRater alertSeverityRater = new AlertSeverityRater(decisions);
         List<RecordStatus> records = new ArrayList<>();
-        for (StatusFacts facts : loader.load(
+        for (StatusFacts stored : loader.load(
                 all.stream().filter(it -> sights.containsKey(it.id())).toList())) {
+            StatusFacts facts = dated == null ? stored : dated.replaceIn(stored, true);
             if (!facts.initiative().status().open()) {
                 continue;
             }

@@ -1,6 +1,7 @@
 package org.hito.finance.contribution;
 
 import java.math.BigDecimal;
+import java.time.LocalDate;
 import org.hito.finance.ledger.MoneyEntryWarnings;
 import org.hito.finance.ledger.Movement;
 import org.hito.platform.PlausibilityWarnings;
@@ -49,11 +50,19 @@ class MovementWarnings {
                 checkCashOnDay(contribution, movement);
             }
             general.checkInvoice(contribution.initiative(), movement.payee(), movement.invoiceNumber());
+            general.checkAction(movement.action(), movement.day());
         } else if (amount.compareTo(contribution.unreceived()) > 0) {
             plausibilityWarnings.raise(
                     "ABOVE_PLEDGE", amounts.of(amount, currency), amounts.of(contribution.unreceived(), currency));
         }
         general.checkMovement(contribution.initiative(), contribution.id(), movement.kind(), amount, currency);
+    }
+
+    void checkTransfer(Contribution to, LocalDate day) {
+        LocalDate until = to.until();
+        if (until != null && until.isBefore(day)) {
+            plausibilityWarnings.raise("TRANSFER_AFTER_EXPIRY", to.purpose(), dateFormatter.day(until));
+        }
     }
 
     /** A statement up to that day would show a negative balance. */

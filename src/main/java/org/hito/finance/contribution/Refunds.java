@@ -36,6 +36,7 @@ class Refunds {
     private final ClosedYearGuard closedYearGuard;
     private final ContributionAuditWriter auditLog;
     private final TeamAccess team;
+    private final MovementWarnings warnings;
 
     Refunds(
             ContributionTable contributions,
@@ -46,7 +47,8 @@ class Refunds {
             FundedProjectLookup projects,
             ClosedYearGuard closedYearGuard,
             ContributionAuditWriter auditLog,
-            TeamAccess team) {
+            TeamAccess team,
+            MovementWarnings warnings) {
         this.contributions = contributions;
         this.balances = balances;
         this.movements = movements;
@@ -56,6 +58,7 @@ class Refunds {
         this.closedYearGuard = closedYearGuard;
         this.auditLog = auditLog;
         this.team = team;
+        this.warnings = warnings;
     }
 
     Permission permission(Contribution from) {
@@ -91,6 +94,7 @@ class Refunds {
         Contribution to = form.to() == null ? null : lock(form.to());
         if (to != null) {
             requireReceiving(to);
+            warnings.checkTransfer(to, form.day());
         }
         closedYearGuard.announce(from.initiative(), form.grounds(), form.day());
         add(from, form, new Recorded(UUID.randomUUID(), to == null ? null : UUID.randomUUID()), input.evidence());

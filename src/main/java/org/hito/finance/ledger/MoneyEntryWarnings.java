@@ -98,6 +98,17 @@ public class MoneyEntryWarnings {
                 .ifPresent(it -> plausibilityWarnings.raise("DUPLICATE_INVOICE", invoice, payee, titles.of(it)));
     }
 
+    /** The forms offer the actions of several years, often with the same names. */
+    public void checkAction(@Nullable UUID action, LocalDate day) {
+        if (action != null) {
+            jdbc.sql("SELECT year::text FROM finance_action WHERE id = ? AND year <> ?")
+                    .params(action, day.getYear())
+                    .query(String.class)
+                    .optional()
+                    .ifPresent(it -> plausibilityWarnings.raise("ACTION_OF_OTHER_YEAR", it, dateFormatter.day(day)));
+        }
+    }
+
     /** @param pledgedOn null unless the user has stated it */
     public void checkDates(@Nullable LocalDate pledgedOn, @Nullable LocalDate due) {
         if (pledgedOn != null && due != null && due.isBefore(pledgedOn)) {

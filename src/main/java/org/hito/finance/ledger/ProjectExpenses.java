@@ -46,6 +46,7 @@ public class ProjectExpenses {
         moneyEntryWarnings.checkMovement(
                 initiative, it.project(), Movement.Kind.SPENT, it.amount(), Spendings.CURRENCY);
         moneyEntryWarnings.checkInvoice(initiative, it.payee(), it.invoiceNumber());
+        moneyEntryWarnings.checkAction(it.action(), it.spentOn());
         BigDecimal available = cash(it.project()).balance();
         if (it.amount().compareTo(available) > 0) {
             plausibilityWarnings.raise("ABOVE_PROJECT_CASH", amounts.of(available, Spendings.CURRENCY));

@@ -45,7 +45,7 @@ public class IndicatorSummaries {
 
     /** The indicators whose last target expires before the year begins. */
     public List<IndicatorSummary> withoutTarget(OperatingYear year) {
-        return indicators.of(year.initiative()).stream()
+        return indicators.latest(List.of(year.initiative())).getOrDefault(year.initiative(), List.of()).stream()
                 .flatMap(it -> Stream.ofNullable(it.next(year.first()))
                         .filter(target -> target.by().isBefore(year.first()))
                         .map(target -> new IndicatorSummary(

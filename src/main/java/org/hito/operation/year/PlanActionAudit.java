@@ -38,6 +38,7 @@ class PlanActionAudit {
     static final String DROPPED = "operation.action-dropped";
     static final String RELEASED = "operation.action-released";
     static final String HANDED_OVER = "operation.action-handed-over";
+    static final String TOLD = "operation.action-told";
     static final String OWNER = "actionOwner";
     static final String ID = "planAction";
     static final String COST = "actionCost";
@@ -54,7 +55,7 @@ class PlanActionAudit {
             HANDED_OVER,
             ADDED,
             "operation.action-moved",
-            "operation.action-told",
+            TOLD,
             "operation.action-told-by-owner");
 
     /** @param column an SQL expression on the columns of the action */
@@ -117,6 +118,15 @@ class PlanActionAudit {
             }
         }
         return entry;
+    }
+
+    /** The entry for a report of an action's progress. */
+    static AuditEntry told(
+            OperatingYear year, String event, YearAction before, YearAction after, @Nullable String note) {
+        return changed(year, event, before, after)
+                .with("owner", before.owner())
+                .with("progress", String.valueOf(after.progress()))
+                .with("note", note);
     }
 
     static AuditEntry about(OperatingYear operatingYear, String event, YearAction action) {

@@ -66,6 +66,7 @@ public class ReportActionProgress
     private final ProgressRules rules;
     private final ReadYear read;
     private final PlausibilityWarnings plausibilityWarnings;
+    private final ContinuedProgress continued;
 
     ReportActionProgress(
             OperatingYearRepository operatingYearRepository,
@@ -78,7 +79,8 @@ public class ReportActionProgress
             ActionAccess access,
             ProgressRules rules,
             ReadYear read,
-            PlausibilityWarnings plausibilityWarnings) {
+            PlausibilityWarnings plausibilityWarnings,
+            ContinuedProgress continued) {
         this.operatingYearRepository = operatingYearRepository;
         this.actions = actions;
         this.start = start;
@@ -90,6 +92,7 @@ public class ReportActionProgress
         this.rules = rules;
         this.read = read;
         this.plausibilityWarnings = plausibilityWarnings;
+        this.continued = continued;
     }
 
     @Override
@@ -121,7 +124,7 @@ public class ReportActionProgress
     public ChangeLog changes(PlannedAction subject) {
         return ChangeLog.ofInitiative(
                         subject.year().initiative(),
-                        "operation.action-told",
+                        PlanActionAudit.TOLD,
                         "operation.action-told-by-owner",
                         "operation.action-moved")
                 .about(subject.year().number(), subject.action().name());
@@ -148,7 +151,7 @@ public class ReportActionProgress
                 plausibilityWarnings.raise("MOVED_WITHOUT_REASON");
             }
         }
-        store(operatingYear, id, progressReport.progress(), progressReport.note(), "operation.action-told");
+        store(operatingYear, id, progressReport.progress(), progressReport.note(), PlanActionAudit.TOLD);
         return None.NONE;
     }
 
@@ -173,10 +176,8 @@ public class ReportActionProgress
         start.freezeIfStarting(operatingYear, action, progress);
         YearAction reported = action.progressed(progress, note).begunBy(today.today());
         actions.change(reported);
-        auditLog.record(PlanActionAudit.changed(operatingYear, event, action, reported)
-                .with("owner", action.owner())
-                .with("progress", String.valueOf(progress))
-                .with("note", note));
+        auditLog.record(PlanActionAudit.told(operatingYear, event, action, reported, note));
+        continued.follow(operatingYear, action, reported);
         waiting.logEarlyStarts(operatingYear, action.ahead() && progress > 0 ? List.of(id) : List.of());
     }
 

@@ -157,13 +157,11 @@ class YearEndReminders {
                         open)
                 .predecessors()
                 .keySet();
-        String names = open.stream()
+        // Each has its own to-do, because the last quarter may be reported weeks after the first was raised.
+        open.stream()
                 .filter(it -> repeated.contains(it.id()))
-                .map(it -> "• " + it.name())
-                .collect(Collectors.joining("\n"));
-        if (!names.isEmpty()) {
-            raise("finished", before, year, names);
-        }
+                .forEach(it -> todos.raise(
+                        "finished " + it.id(), year.initiative(), title("finished", before, year), "• " + it.name()));
     }
 
     /** A plan that is written after the old year has closed starts with its remarks and weak factors, and needs no to-do. */
@@ -184,11 +182,11 @@ class YearEndReminders {
     }
 
     private void raise(String occasion, OperatingYear before, OperatingYear year, String details) {
-        todos.raise(
-                occasion + " " + year.id(),
-                year.initiative(),
-                text.say("operation.todo." + occasion, String.valueOf(before.number()), String.valueOf(year.number())),
-                details);
+        todos.raise(occasion + " " + year.id(), year.initiative(), title(occasion, before, year), details);
+    }
+
+    private String title(String occasion, OperatingYear before, OperatingYear year) {
+        return text.say("operation.todo." + occasion, String.valueOf(before.number()), String.valueOf(year.number()));
     }
 
     private static boolean overlap(OperatingYear before, OperatingYear year) {

@@ -39,6 +39,7 @@ public class YearLifecycle {
     private final ApplicationEventPublisher events;
     private final YearEndReminders reminders;
     private final PlanEdits edits;
+    private final ContinuedProgress continued;
 
     YearLifecycle(
             OperatingYearRepository operatingYearRepository,
@@ -51,7 +52,8 @@ public class YearLifecycle {
             Clock clock,
             ApplicationEventPublisher events,
             YearEndReminders reminders,
-            PlanEdits edits) {
+            PlanEdits edits,
+            ContinuedProgress continued) {
         this.operatingYearRepository = operatingYearRepository;
         this.actions = actions;
         this.start = start;
@@ -63,6 +65,7 @@ public class YearLifecycle {
         this.events = events;
         this.reminders = reminders;
         this.edits = edits;
+        this.continued = continued;
     }
 
     /** An action carried over from the previous year keeps its progress. Actions are matched by name. */
@@ -118,6 +121,7 @@ public class YearLifecycle {
                 actions.change(reported);
                 auditLog.record(PlanActionAudit.changed(operatingYear, PlanActionAudit.REPORTED, action, reported)
                         .with("progress", String.valueOf(now.percent())));
+                continued.follow(operatingYear, action, reported);
             }
             if (action.ahead() && now.percent() > 0) {
                 begun.add(action.id());

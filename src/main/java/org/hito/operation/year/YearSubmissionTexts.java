@@ -147,6 +147,9 @@ class YearSubmissionTexts implements TitleTemplates {
                     amounts.of(it.received(), it.currency()),
                     amounts.of(it.spent(), it.currency()),
                     amounts.of(it.closing(), it.currency())));
+            if (it.unfunded().signum() > 0) {
+                lines.add(say("operation.item.money.unfunded", amounts.of(it.unfunded(), it.currency())));
+            }
         }
         lines.add(say("operation.item.outcomes"));
         return String.join("\n", lines);

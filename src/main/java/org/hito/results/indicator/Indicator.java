@@ -5,6 +5,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,5 +64,26 @@ public record Indicator(
     public boolean precedesBaseline(LocalDate day) {
         Baseline baseline = baseline();
         return baseline != null && day.isBefore(baseline.on());
+    }
+
+    /** Without the baselines and the later targets that were set after it was stored as {@code then} on that day. */
+    public Indicator asPlanned(Indicator then, LocalDate day) {
+        List<Series> planned = IntStream.range(0, Math.min(series.size(), then.series.size()))
+                .mapToObj(it -> series.get(it).withTargetsAfter(day, then.series.get(it)))
+                .toList();
+        return new Indicator(
+                id,
+                initiative,
+                subject,
+                name,
+                area,
+                level,
+                unit,
+                direction,
+                source,
+                responsible,
+                frequency,
+                definedAt,
+                planned);
     }
 }

@@ -1,7 +1,9 @@
 package org.hito.results.indicator;
 
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,5 +19,17 @@ public record Series(int number, @Nullable Baseline baseline, List<Target> targe
 
     public Series(int number, @Nullable Baseline baseline, List<Target> targets) {
         this(number, baseline, targets, null);
+    }
+
+    /** Takes the targets after the day from another version of this series. */
+    Series withTargetsAfter(LocalDate day, Series other) {
+        return new Series(
+                number,
+                baseline,
+                Stream.concat(
+                                targets.stream().filter(it -> !it.by().isAfter(day)),
+                                other.targets.stream().filter(it -> it.by().isAfter(day)))
+                        .toList(),
+                begunAt);
     }
 }

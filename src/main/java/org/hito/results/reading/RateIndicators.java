@@ -80,9 +80,21 @@ public class RateIndicators {
                         .collect(groupingBy(it -> it.indicator().initiative())));
     }
 
-    /** The readings of several open initiatives on a day, with all measurements up to it. The caller checks who may read them. */
-    public Map<UUID, List<RatedIndicator>> until(Collection<UUID> initiatives, LocalDate day) {
-        List<Indicator> all = indicators.ofAll(initiatives);
+    /** The indicators of several initiatives by their id, for {@link #until}. */
+    public Map<UUID, Indicator> definitions(Collection<UUID> initiatives) {
+        return indicators.ofAll(initiatives).stream().collect(Collectors.toMap(Indicator::id, it -> it));
+    }
+
+    /**
+     * The readings of several open initiatives on a day, with all measurements up to it. The caller checks who may read them.
+     *
+     * @param then the indicators as they were stored on that day, where that is known
+     */
+    public Map<UUID, List<RatedIndicator>> until(
+            Collection<UUID> initiatives, LocalDate day, Map<UUID, Indicator> then) {
+        List<Indicator> all = indicators.ofAll(initiatives).stream()
+                .map(it -> it.asPlanned(then.getOrDefault(it.id(), it), day))
+                .toList();
         if (all.isEmpty()) {
             return Map.of();
         }
@@ -90,7 +102,13 @@ public class RateIndicators {
                 measurements.until(all.stream().map(Indicator::id).toList(), day);
         Decisions.Table table = currentTable();
         return all.stream()
-                .map(it -> read(it, measured.getOrDefault(it.id(), List.of()), table, day))
+                .map(it -> read(
+                        it,
+                        measured.getOrDefault(it.id(), List.of()).stream()
+                                .filter(value -> value.series() <= it.running().number())
+                                .toList(),
+                        table,
+                        day))
                 .collect(groupingBy(it -> it.indicator().initiative()));
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.apache.pdfbox.Loader;
@@ -34,12 +35,21 @@ class PastReportIT extends YearTestBase {
         move(pledge, "receipts", 50, december, Map.of());
         MoneyScene money = new MoneyScene(beans, stage);
         String project = money.project();
+        String indicator = indicator(december);
+        money.api.call(
+                201,
+                creation.chair(stage),
+                "POST /api/goals",
+                Map.of("data", Map.of("code", "1", "title", "Vender más", "source", "REGIONAL_STRATEGY")));
         LocalDate january = LocalDate.of(year + 1, 1, 15);
         moveTo(january);
         move(pledge, "spendings", 20, december, Map.of());
         send(200, home + "/years/" + year + "/actions/" + actionId(0), Map.of("progress", 100));
         String before = workbook(year);
-        assertThat(before).contains("Feria", "Marca");
+        assertThat(before).contains("Marca", "Talleres");
+        assertThat(before.lines().filter(it -> it.contains(", Feria,")))
+                .hasSize(2)
+                .allMatch(it -> it.contains("Cumplida"));
         assertThat(pdf(year))
                 .contains(
                         "Acciones cumplidas en " + year + ": 1 de 3",
@@ -50,6 +60,17 @@ class PastReportIT extends YearTestBase {
         assertThat(page(creation.openRound(stage).item().papers().get(0).href()))
                 .contains("30.000.000");
         creation.council(stage, Vote.APPROVE);
+        assertThat(page("/tasks/"
+                        + creation.open(stage).stream()
+                                .filter(it -> it.form().equals("plan-year"))
+                                .findFirst()
+                                .orElseThrow()
+                                .id()))
+                .containsPattern("Fije una meta[^<]*Talleres");
+        send(
+                200,
+                "/indicators/" + indicator + "/targets",
+                Map.of("data", Map.of("targets", List.of(Map.of("value", 200, "by", (year + 1) + "-12-31")))));
         plan(action("Congreso", year + 1, 5));
         creation.council(stage, Vote.APPROVE);
         LocalDate march = LocalDate.of(year + 1, 3, 20);
@@ -115,6 +136,20 @@ class PastReportIT extends YearTestBase {
         assertThat(pdf(year + "-Q3", creation.chair(stage)))
                 .contains("Feria 60.000.000")
                 .doesNotContain(row);
+    }
+
+    /** Its only target is for the end of this year. */
+    private String indicator(LocalDate baselineDay) {
+        ObjectNode data =
+                read("/forms/define-indicator?initiative=" + stage.initiative()).withObject("/data");
+        data.setAll(JSON.readTree(
+                        """
+{"subject":"INITIATIVE","name":"Talleres","unit":"talleres","direction":"UP","area":"FIRMS","level":"FINAL","source":"Censo",
+"frequency":"YEARLY","known":"YES","baseline":7,"baselineDate":"%s","baselineSource":"Censo","targets":[{"value":90,"by":"%d-12-31"}]}
+"""
+                                .formatted(baselineDay, year))
+                .asObject());
+        return send(201, home + "/indicators", Map.of("data", data)).path("id").asString();
     }
 
     private String workbook(Object period) throws IOException {

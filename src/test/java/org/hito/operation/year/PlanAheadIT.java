@@ -34,6 +34,8 @@ class PlanAheadIT extends YearTestBase {
         send(201, home + "/years", Map.of("year", year + 1));
         plan(action("Feria", year + 1, 15), action("Misión", year + 1, 40), action("Boletín", year + 1, 0));
         assertThat(creation.openRound(stage).item().text()).contains("El plan cuesta 55.000.000 COP");
+        assertThat(page("/rounds/" + creation.openRound(stage).id()))
+                .contains("Recursos de operación de " + (year + 1));
         creation.council(stage, Vote.APPROVE);
         send(200, home + "/years/" + year + "/actions/" + actionId(0), Map.of("progress", 100));
 
@@ -43,8 +45,16 @@ class PlanAheadIT extends YearTestBase {
         assertThat(openTodos())
                 .singleElement()
                 .asString()
-                .contains("ya terminaron", "• Feria")
+                .contains("ya terminó", "• Feria")
                 .doesNotContain("Misión");
+
+        send(200, home + "/years/" + year + "/actions/" + actionId(1), Map.of("progress", 85));
+        send(200, home + "/years/" + year + "/actions/" + actionId(2), Map.of("progress", 100));
+        reminders.remind();
+
+        assertThat(year(year + 1).path("actions").findValuesAsString("progress"))
+                .containsExactly("0", "85", "0");
+        assertThat(openTodos()).hasSize(2).anyMatch(it -> it.contains("• Boletín"));
     }
 
     @Test

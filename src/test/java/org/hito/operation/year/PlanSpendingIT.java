@@ -84,6 +84,17 @@ class PlanSpendingIT extends YearTestBase {
     }
 
     @Test
+    void anExpenseOnLastYearsActionGetsAQuestion() {
+        LocalDate january = LocalDate.of(year + 1, 1, 12);
+        moveTo(january);
+
+        assertThat(move(pledge, "spendings", 1, january, Map.of("action", actionId(0)))
+                        .path("warnings")
+                        .findValuesAsString("code"))
+                .containsExactly("ACTION_OF_OTHER_YEAR");
+    }
+
+    @Test
     void aFileNamesAnActionAsPeopleWriteIt() {
         ExpenseActions actions = beans.getBean(ExpenseActions.class);
 

@@ -9,10 +9,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Objects;
-import java.util.UUID;
 import org.hito.dashboard.goal.GoalProgress;
 import org.hito.dashboard.goal.GoalReport;
-import org.hito.dashboard.report.PeriodEnd;
 import org.hito.dashboard.report.Report;
 import org.hito.dashboard.report.ReportLoader;
 import org.hito.dashboard.report.ReportPdf;
@@ -50,7 +48,6 @@ class ReportDownload {
     private final ReportProgress progress;
     private final CommunityCalendar calendar;
     private final DateFormatter dateFormatter;
-    private final PeriodEnd periodEnd;
 
     ReportDownload(
             ReportLoader gather,
@@ -59,8 +56,7 @@ class ReportDownload {
             ReportWorkbook workbook,
             ReportProgress progress,
             CommunityCalendar calendar,
-            DateFormatter dateFormatter,
-            PeriodEnd periodEnd) {
+            DateFormatter dateFormatter) {
         this.gather = gather;
         this.goalReport = goalReport;
         this.reportPdf = reportPdf;
@@ -68,7 +64,6 @@ class ReportDownload {
         this.progress = progress;
         this.calendar = calendar;
         this.dateFormatter = dateFormatter;
-        this.periodEnd = periodEnd;
     }
 
     @GetMapping({"/cockpit/report", "/api/portfolio/report"})
@@ -102,10 +97,7 @@ class ReportDownload {
         Filter filter = filterParams.toFilter();
         boolean pdf = format.equals("pdf");
         Report content = gather.of(filter, covered, new ReportPeriod("", first, last));
-        List<UUID> ids = content.chapters().stream()
-                .map(it -> it.line().initiative().id())
-                .toList();
-        List<GoalProgress> goals = periodEnd.readOrToday(covered, () -> goalReport.of(ids));
+        List<GoalProgress> goals = content.goals();
         byte[] report = pdf ? reportPdf.print(content, goals) : workbook(content, goals);
         progress.end();
         return file("hito-" + last + "." + format, pdf ? MediaType.APPLICATION_PDF : XLSX, report);

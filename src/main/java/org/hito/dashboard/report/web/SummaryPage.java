@@ -6,10 +6,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.hito.dashboard.goal.GoalReport;
 import org.hito.dashboard.report.IndicatorChartBuilder;
 import org.hito.dashboard.report.PeriodChoices;
-import org.hito.dashboard.report.PeriodEnd;
 import org.hito.dashboard.report.ReportAchievements;
 import org.hito.dashboard.report.ReportLoader;
 import org.hito.dashboard.report.ReportPeriod;
@@ -36,31 +34,25 @@ class SummaryPage {
     record InitiativeChart(ReportAchievements.Item initiative, IndicatorChartBuilder.Figure figure) {}
 
     private final ReportLoader gather;
-    private final GoalReport goalReport;
     private final PeriodChoices choices;
     private final IndicatorChartBuilder figures;
     private final ReportComments comments;
     private final CommunityCalendar calendar;
     private final CommunityProfile community;
-    private final PeriodEnd periodEnd;
 
     SummaryPage(
             ReportLoader gather,
-            GoalReport goalReport,
             PeriodChoices choices,
             IndicatorChartBuilder figures,
             ReportComments comments,
             CommunityCalendar calendar,
-            CommunityProfile community,
-            PeriodEnd periodEnd) {
+            CommunityProfile community) {
         this.gather = gather;
-        this.goalReport = goalReport;
         this.choices = choices;
         this.figures = figures;
         this.comments = comments;
         this.calendar = calendar;
         this.community = community;
-        this.periodEnd = periodEnd;
     }
 
     @GetMapping("/reports")
@@ -93,10 +85,7 @@ class SummaryPage {
         model.addAttribute("filter", filter);
         model.addAttribute("filtered", !filter.equals(Filter.ALL));
         model.addAttribute("summary", preview.summary());
-        List<UUID> ids = preview.summary().lines().stream()
-                .map(it -> it.initiative().id())
-                .toList();
-        model.addAttribute("goals", periodEnd.readOrToday(covered, () -> goalReport.of(ids)));
+        model.addAttribute("goals", preview.goals());
         model.addAttribute("complete", preview.complete());
         model.addAttribute("today", calendar.today());
         return "dashboard/report/summary";

@@ -3,6 +3,7 @@ package org.hito.operation.year.process;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.hito.operation.plan.YearActions;
 import org.hito.operation.year.ActionBaselines;
 import org.hito.operation.year.IndicatorSummaries;
@@ -26,6 +27,7 @@ import org.springframework.stereotype.Component;
 class YearTaskSidebar implements TaskAside {
 
     private static final String EVALUATION = "evaluate-year";
+    private static final String PLAN = "plan-year";
     private static final String QUARTER = "report-quarter";
 
     private final OperatingYearRepository operatingYearRepository;
@@ -76,7 +78,7 @@ class YearTaskSidebar implements TaskAside {
                             .toList()));
             sections.add(compared(operatingYear));
         }
-        if (task.form().equals("plan-year")) {
+        if (PLAN.equals(task.form())) {
             sections.add(new Section(
                     text("operation.targets.expiring"),
                     true,
@@ -104,6 +106,20 @@ class YearTaskSidebar implements TaskAside {
         return sections;
     }
 
+    @Override
+    public List<String> warnings(TaskFacts task) {
+        if (!task.process().equals(YearModel.ID) || !PLAN.equals(task.form())) {
+            return List.of();
+        }
+        OperatingYear year = operatingYearRepository.get(UUID.fromString(task.businessKey()));
+        String names = indicators.withoutTarget(year).stream()
+                .map(IndicatorSummaries.IndicatorSummary::name)
+                .collect(Collectors.joining(", "));
+        return names.isEmpty()
+                ? List.of()
+                : List.of(text("operation.targets.ask", String.valueOf(year.number()), names));
+    }
+
     /** Links to the evaluation design, or prompts for one if it is missing. */
     private Section designed(OperatingYear operatingYear) {
         String path = "/initiatives/" + operatingYear.initiative() + "/results/design";
@@ -126,7 +142,7 @@ class YearTaskSidebar implements TaskAside {
         return new Section(text("results.comparison"), true, lines);
     }
 
-    private String text(String key) {
-        return messages.getMessage(key, null, LocaleContextHolder.getLocale());
+    private String text(String key, Object... arguments) {
+        return messages.getMessage(key, arguments, LocaleContextHolder.getLocale());
     }
 }
