@@ -6,6 +6,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.hito.spreadsheet.mapping.Answers;
+import org.hito.spreadsheet.mapping.ColumnChoice;
 import org.hito.spreadsheet.mapping.ImportField;
 import org.hito.spreadsheet.mapping.ImportSchema;
 import org.hito.spreadsheet.mapping.ImportTarget;
@@ -73,7 +75,7 @@ public final class HistoricalDataSchema implements ImportSchema {
         return targets.stream().anyMatch(it -> it.key().equals(sheet.target().key()));
     }
 
-    boolean isLedger(MappedSheet sheet) {
+    public boolean isLedger(MappedSheet sheet) {
         return sheet.target().key().equals(ledgerTarget.key());
     }
 
@@ -95,6 +97,18 @@ public final class HistoricalDataSchema implements ImportSchema {
     public static boolean isComplete(ImportTarget target, Sheet sheet) {
         List<@Nullable String> found = target.recognise(sheet);
         return target.fields().stream().filter(ImportField::required).allMatch(it -> found.contains(it.key()));
+    }
+
+    @Override
+    public List<@Nullable String> proposeColumns(ImportTarget target, Sheet sheet, Answers answers) {
+        return kinds.containsKey(target.key())
+                ? target.recognise(sheet)
+                : ledger.proposeColumns(target, sheet, answers);
+    }
+
+    @Override
+    public List<ColumnChoice> columnChoices(ImportTarget target, Sheet sheet, List<@Nullable String> proposed) {
+        return kinds.containsKey(target.key()) ? List.of() : ledger.columnChoices(target, sheet, proposed);
     }
 
     /** A required choice without a column is asked once for all rows. */

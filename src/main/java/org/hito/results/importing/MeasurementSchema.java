@@ -112,7 +112,10 @@ public final class MeasurementSchema implements ImportSchema {
                 Stream.concat(sheet.lines().stream(), restored)
                         .sorted(Comparator.comparingInt(Sheet.Line::number))
                         .toList(),
-                sheet.left().stream().filter(measured.negate()).toList());
+                sheet.left().stream().filter(measured.negate()).toList(),
+                sheet.skipped().stream()
+                        .filter(it -> !rows.contains(it.number()))
+                        .toList());
     }
 
     @Override

@@ -26,5 +26,8 @@ interface CellSink {
 
     default void hideRow(int row) {}
 
+    /** Marks the row as struck out, if the cell that was just received has a value. */
+    default void strikeOut(int row, int column) {}
+
     default void hideColumns(int first, int last) {}
 }

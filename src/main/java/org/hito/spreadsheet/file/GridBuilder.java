@@ -41,6 +41,7 @@ final class GridBuilder implements CellSink {
     private final List<Cell> openCells = new ArrayList<>();
     private final List<IgnoredPart> aboutSheet = new ArrayList<>();
     private int openRow = -1;
+    private boolean openRowStruckOut;
 
     GridBuilder(WorkbookBuilder book, String name, boolean hidden) {
         this.book = book;
@@ -121,6 +122,13 @@ final class GridBuilder implements CellSink {
         hiddenColumns.set(Math.min(first, COLUMNS), Math.min(last + 1, COLUMNS));
     }
 
+    @Override
+    public void strikeOut(int row, int column) {
+        openRowStruckOut |= row == openRow
+                && column < openCells.size()
+                && !openCells.get(column).blank();
+    }
+
     void rareEncoding(String example) {
         aboutSheet.add(new IgnoredPart(IgnoredPart.Kind.RARE_ENCODING, 0, example));
     }
@@ -177,6 +185,7 @@ final class GridBuilder implements CellSink {
         closeRow();
         openRow = row;
         Sheet.Line earlier = rows.get(row);
+        openRowStruckOut = earlier != null && earlier.struckOut();
         if (earlier == null) {
             book.countObject();
         } else {
@@ -196,7 +205,7 @@ final class GridBuilder implements CellSink {
                 book.countCharacters(
                         openCells.stream().mapToInt(it -> it.text().length()).sum());
             }
-            rows.put(openRow, Sheet.Line.of(openRow + 1, openCells));
+            rows.put(openRow, Sheet.Line.of(openRow + 1, openCells, openRowStruckOut));
             openCells.clear();
         }
         openRow = -1;

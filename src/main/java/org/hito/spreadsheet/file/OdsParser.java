@@ -2,6 +2,7 @@ package org.hito.spreadsheet.file;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -18,21 +19,25 @@ final class OdsParser {
     private static final Pattern DATE_PARTS = Pattern.compile("(?: de |[^\\p{L}\\d])++");
     private static final Pattern PADDED = Pattern.compile("0\\d+");
 
-    private record Content(int column, int repeats, String type, String value, String shown) {}
+    private record Content(int column, int repeats, String type, String value, String shown, boolean struck) {}
 
     private final WorkbookBuilder book;
     private final GridBuilder grid;
+    private final Set<String> struckStyles;
+    private final BitSet struckColumns = new BitSet();
     private int row;
     private int column;
     private int declaredColumns;
 
-    private OdsParser(WorkbookBuilder book, GridBuilder grid) {
+    private OdsParser(WorkbookBuilder book, GridBuilder grid, Set<String> struckStyles) {
+        this.struckStyles = struckStyles;
         this.book = book;
         this.grid = grid;
     }
 
     static void parse(ZipFile zip, WorkbookBuilder book) throws IOException, XMLStreamException {
         Set<String> hiddenStyles = new HashSet<>();
+        Set<String> struckStyles = new HashSet<>();
         XmlPart.read(zip, OfficeFileValidator.OPEN_DOCUMENT, book, xml -> {
             if (xml.name().equals("style")) {
                 book.countObject();
@@ -41,11 +46,14 @@ final class OdsParser {
                     if (it.attribute("display").equals("false")) {
                         hiddenStyles.add(style);
                     }
+                    if (!Set.of("", "none").contains(it.attribute("text-line-through-style"))) {
+                        struckStyles.add(style);
+                    }
                 });
             } else if (xml.name().equals("table")) {
                 GridBuilder grid =
                         book.sheet(xml.attribute("name"), hiddenStyles.contains(xml.attribute("style-name")));
-                xml.descendants(new OdsParser(book, grid)::table);
+                xml.descendants(new OdsParser(book, grid, struckStyles)::table);
             }
         });
     }
@@ -56,6 +64,9 @@ final class OdsParser {
             declaredColumns += xml.number("number-columns-repeated", 1);
             if (hidden(xml)) {
                 grid.hideColumns(first, declaredColumns - 1);
+            }
+            if (struckStyles.contains(xml.attribute("default-cell-style-name"))) {
+                struckColumns.set(Math.min(first, GridBuilder.COLUMNS), Math.min(declaredColumns, GridBuilder.COLUMNS));
             }
         } else if (xml.name().equals("table-row")) {
             row(xml);
@@ -84,6 +95,8 @@ final class OdsParser {
         boolean formula = !xml.attribute("formula").isEmpty();
         String type = xml.attribute("value-type");
         String value = xml.attribute(type.equals("date") || type.equals("boolean") ? type + "-value" : "value");
+        String style = xml.attribute("style-name");
+        boolean struck = style.isEmpty() ? struckColumns.get(column) : struckStyles.contains(style);
         String paragraphs = paragraphs(xml);
         String shown = paragraphs.strip();
         if (formula && type.isEmpty() && paragraphs.isEmpty()) {
@@ -92,7 +105,7 @@ final class OdsParser {
             GridBuilder.checkColumn(column);
             // hashes only mean that the column is too narrow for its value
             boolean text = value.isEmpty() || CellError.is(shown) && !shown.startsWith("##");
-            cells.add(new Content(column, repeats, text ? "string" : type, value, shown));
+            cells.add(new Content(column, repeats, text ? "string" : type, value, shown, struck));
         }
         column = Math.addExact(column, repeats);
     }
@@ -107,6 +120,9 @@ final class OdsParser {
                     book.countCells(1);
                     grid.text(row, at, cell.shown);
                 }
+            }
+            if (cell.struck) {
+                grid.strikeOut(row, at);
             }
         }
     }

@@ -4,6 +4,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ import org.apache.poi.hssf.record.DateWindow1904Record;
 import org.apache.poi.hssf.record.EOFRecord;
 import org.apache.poi.hssf.record.ExtendedFormatRecord;
 import org.apache.poi.hssf.record.FilePassRecord;
+import org.apache.poi.hssf.record.FontRecord;
 import org.apache.poi.hssf.record.FormatRecord;
 import org.apache.poi.hssf.record.FormulaRecord;
 import org.apache.poi.hssf.record.LabelRecord;
@@ -49,12 +51,18 @@ final class XlsParser {
     /** How far the size that the header declares may exceed the real size. POI allocates the declared size. */
     private static final long SIZE_SLACK = 8L << 20;
 
+    /** The format skips this index when it numbers the fonts. */
+    private static final int UNUSED_FONT = 4;
+
     private final WorkbookBuilder book;
     private final SharedStrings strings;
     private final Map<Integer, CellFormat> formats = new HashMap<>();
     private final List<Integer> formatIds = new ArrayList<>();
     private final Map<Integer, CellFormat> styles = new HashMap<>();
     private final NavigableMap<Integer, GridBuilder> sheetsByOffset = new TreeMap<>();
+    private final BitSet struckFonts = new BitSet();
+    private final BitSet struckStyles = new BitSet();
+    private int fonts;
     private boolean from1904;
 
     /** The text result of a formula follows it in a record of its own. */
@@ -125,7 +133,15 @@ final class XlsParser {
                 FormatRecord format = new FormatRecord(in);
                 formats.put(format.getIndexCode(), CellFormat.of(format.getFormatString()));
             }
-            case ExtendedFormatRecord.sid -> formatIds.add((int) new ExtendedFormatRecord(in).getFormatIndex());
+            case FontRecord.sid -> {
+                struckFonts.set(fonts < UNUSED_FONT ? fonts : fonts + 1, new FontRecord(in).isStruckout());
+                fonts++;
+            }
+            case ExtendedFormatRecord.sid -> {
+                ExtendedFormatRecord style = new ExtendedFormatRecord(in);
+                struckStyles.set(formatIds.size(), struckFonts.get(Short.toUnsignedInt(style.getFontIndex())));
+                formatIds.add((int) style.getFormatIndex());
+            }
             case BoundSheetRecord.sid -> {
                 BoundSheetRecord sheet = new BoundSheetRecord(in);
                 sheetsByOffset.put(
@@ -218,10 +234,18 @@ final class XlsParser {
         CellFormat format =
                 styles.computeIfAbsent((int) cell.getXFIndex(), it -> CellFormat.of(formatIds.get(it), formats));
         grid.number(cell.getRow(), cell.getColumn(), Double.toString(value), format, from1904);
+        markIfStruck(grid, cell);
     }
 
-    private static void text(GridBuilder grid, CellValueRecordInterface cell, String text) {
+    private void text(GridBuilder grid, CellValueRecordInterface cell, String text) {
         grid.text(cell.getRow(), cell.getColumn(), text);
+        markIfStruck(grid, cell);
+    }
+
+    private void markIfStruck(GridBuilder grid, CellValueRecordInterface cell) {
+        if (struckStyles.get(Short.toUnsignedInt(cell.getXFIndex()))) {
+            grid.strikeOut(cell.getRow(), cell.getColumn());
+        }
     }
 
     private static String error(int code) {

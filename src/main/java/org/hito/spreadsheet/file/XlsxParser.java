@@ -2,6 +2,7 @@ package org.hito.spreadsheet.file;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,9 +33,12 @@ final class XlsxParser {
     private final BiFunction<String, Boolean, CellSink> sheets;
     private final Map<Integer, CellFormat> formats = new HashMap<>();
     private final List<CellFormat> styles = new ArrayList<>();
+    private final BitSet struckFonts = new BitSet();
+    private final BitSet struckStyles = new BitSet();
     private final Map<String, String> pathsById = new HashMap<>();
     private final Map<String, String> pathsByType = new HashMap<>();
     private final Map<String, CellSink> sheetsByPath = new LinkedHashMap<>();
+    private int fonts;
     private boolean from1904;
 
     /** A library that cannot calculate writes 0 as each result, and asks Excel to calculate when it opens the file. */
@@ -124,12 +128,25 @@ final class XlsxParser {
                 book.countObject();
                 formats.put(xml.number("numFmtId", 0), CellFormat.of(xml.attribute("formatCode")));
             }
+            case "font" -> {
+                book.countObject();
+                font(xml, fonts++);
+            }
             case "xf" -> {
                 book.countObject();
+                struckStyles.set(styles.size(), struckFonts.get(xml.number("fontId", 0)));
                 styles.add(CellFormat.of(xml.number("numFmtId", 0), formats));
             }
             default -> {}
         }
+    }
+
+    private void font(XmlPart xml, int index) throws XMLStreamException {
+        xml.descendants(it -> {
+            if (it.name().equals("strike")) {
+                struckFonts.set(index, it.attribute("val").isEmpty() || it.flag("val"));
+            }
+        });
     }
 
     private void sheet(XmlPart xml, CellSink grid) throws XMLStreamException {
@@ -181,6 +198,9 @@ final class XlsxParser {
             case "e" -> grid.text(row, column, CellError.is(value) ? value : "#VALUE!");
             case "d" -> grid.put(row, column, format.isoDate(value));
             default -> grid.number(row, column, value, format, from1904);
+        }
+        if (struckStyles.get(style)) {
+            grid.strikeOut(row, column);
         }
         if (rowHidden) {
             grid.hideRow(row);

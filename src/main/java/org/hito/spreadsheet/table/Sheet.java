@@ -18,9 +18,15 @@ import org.jspecify.annotations.Nullable;
  * @param header one heading for each column, joined from the heading rows; empty for a column that has none
  * @param headingRows from the top, with each group heading filled in across its columns
  * @param lines the data rows that are not empty
+ * @param skipped all other rows but the headings, such as titles and totals
  */
 public record Sheet(
-        String name, List<String> header, List<Line> headingRows, List<Line> lines, List<IgnoredPart> left) {
+        String name,
+        List<String> header,
+        List<Line> headingRows,
+        List<Line> lines,
+        List<IgnoredPart> left,
+        List<Line> skipped) {
 
     public static final int MAX_LINES = 50_000;
     public static final int MAX_COLUMNS = 2_500;
@@ -43,11 +49,14 @@ public record Sheet(
         /** Twice the ordinal of each cell's type, plus one for a copy. Empty if all cells are plain text. */
         private final byte[] types;
 
+        private final boolean struckOut;
+
         public Line(int number, List<String> cells) {
-            this(number, cells.stream().map(Cell::of).toArray(Cell[]::new));
+            this(number, cells.stream().map(Cell::of).toArray(Cell[]::new), false);
         }
 
-        private Line(int number, Cell[] cells) {
+        private Line(int number, Cell[] cells, boolean struckOut) {
+            this.struckOut = struckOut;
             this.number = number;
             StringBuilder joined = new StringBuilder();
             byte[] kinds = new byte[cells.length];
@@ -71,7 +80,16 @@ public record Sheet(
         }
 
         public static Line of(int number, List<Cell> cells) {
-            return new Line(number, cells.toArray(Cell[]::new));
+            return of(number, cells, false);
+        }
+
+        public static Line of(int number, List<Cell> cells, boolean struckOut) {
+            return new Line(number, cells.toArray(Cell[]::new), struckOut);
+        }
+
+        /** Whether the font of any cell with a value is struck through. */
+        public boolean struckOut() {
+            return struckOut;
         }
 
         /** The row number that a spreadsheet program shows, counted from 1. */
@@ -144,7 +162,8 @@ public record Sheet(
                     number,
                     IntStream.range(0, width())
                             .mapToObj(it -> columns.test(it) ? stored(it) : Cell.EMPTY)
-                            .toList());
+                            .toList(),
+                    struckOut);
         }
 
         public List<String> cells() {
@@ -178,6 +197,7 @@ public record Sheet(
         public boolean equals(@Nullable Object other) {
             return other instanceof Line line
                     && number == line.number
+                    && struckOut == line.struckOut
                     && texts.equals(line.texts)
                     && Arrays.equals(ends, line.ends)
                     && Arrays.equals(types, line.types);
@@ -234,13 +254,13 @@ public record Sheet(
     public Sheet withoutNotes(Predicate<String> note) {
         int last = header.size() - 1;
         return last > 0 && note.test(header.get(last))
-                ? new Sheet(name, header.subList(0, last), headingRows, lines, left)
+                ? new Sheet(name, header.subList(0, last), headingRows, lines, left, skipped)
                 : this;
     }
 
     Sheet with(List<IgnoredPart> more) {
         List<IgnoredPart> all = new ArrayList<>(left);
         all.addAll(more);
-        return new Sheet(name, header, headingRows, lines, all);
+        return new Sheet(name, header, headingRows, lines, all, skipped);
     }
 }

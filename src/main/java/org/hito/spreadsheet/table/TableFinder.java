@@ -137,7 +137,9 @@ final class TableFinder {
                 .filter(used::get)
                 .map(it -> header.get(it).isEmpty() ? Sheet.letter(it) : header.get(it))
                 .forEach(it -> left.add(new IgnoredPart(Kind.HIDDEN_COLUMN, 0, it)));
-        return new Sheet(grid.name(), header, spread, onlyColumns(used, data), left);
+        List<Line> skipped =
+                grid.rows().stream().filter(it -> !read.contains(it.number())).toList();
+        return new Sheet(grid.name(), header, spread, onlyColumns(used, data), left, skipped);
     }
 
     /** Empties the columns that only widen their neighbour by being merged with it. */

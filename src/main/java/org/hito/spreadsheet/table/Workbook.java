@@ -27,7 +27,7 @@ public record Workbook(List<Grid> grids) {
      */
     public Sheet sheet(ToIntFunction<List<String>> known, @Nullable String name, @Nullable Integer headingRow) {
         if (grids.isEmpty()) {
-            return new Sheet("", List.of(), List.of(), List.of(), List.of());
+            return new Sheet("", List.of(), List.of(), List.of(), List.of(), List.of());
         }
         Grid chosen = name == null ? best(known) : named(name.strip());
         return Sheet.of(chosen, known, headingRow)
