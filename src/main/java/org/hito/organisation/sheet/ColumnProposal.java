@@ -48,6 +48,9 @@ final class ColumnProposal {
         List<Integer> people = where(it -> (isFree(it) || holds(it, DetailColumn.CONTACT_NAME)) && isPersonName(it));
         namesPeople = !people.isEmpty();
         proposeContact(people);
+        if (!keys.contains(Column.MUNICIPALITY.name())) {
+            choose(Column.MUNICIPALITY, free(this::isMunicipality), it -> 0);
+        }
     }
 
     List<@Nullable String> keys() {
@@ -75,6 +78,14 @@ final class ColumnProposal {
     private boolean isTaxId(int column) {
         return about(column, Topic.TAX_ID)
                 && sample(column).anyMatch(it -> TaxId.read(it).isPresent());
+    }
+
+    private boolean isMunicipality(int column) {
+        return about(column, Topic.MUNICIPALITY)
+                && !about(column, Topic.PERSON)
+                && !about(column, Topic.OTHER_PLACE)
+                && hasData(column)
+                && !all(column, "[0-9.,]+");
     }
 
     private int taxIdRank(int column) {

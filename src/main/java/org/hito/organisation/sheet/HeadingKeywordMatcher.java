@@ -26,6 +26,9 @@ class HeadingKeywordMatcher {
         POSITION("actor.import.topic.position"),
         CONSENT("actor.import.topic.consent"),
         ACTIVITY("actor.import.topic.activity"),
+        MUNICIPALITY("actor.import.topic.municipality"),
+        /** A place that is not where the organisation is based. */
+        OTHER_PLACE("actor.import.topic.other-place"),
         /** Not a heading: an answer that gives a consent. */
         AGREED("actor.import.topic.agreed"),
         /** Not a heading: an answer that refuses it. */

@@ -27,6 +27,7 @@ final class MeasurementHeadings {
     private static final int WORD_SCORE = 3;
 
     private static final int PERIODS_SCORE = 2;
+    private static final Pattern ABBREVIATION = Pattern.compile("(?i)(?![ivx]+\\b)\\p{L}{1,4}\\.?");
 
     /**
      * @param indicator empty unless the heading names one
@@ -110,7 +111,7 @@ final class MeasurementHeadings {
         List<Cell> parts = heading.stream().flatMap(this::splitOffYear).toList();
         return new Period(
                 PeriodParts.ofHeading(parts.stream()
-                        .filter(it -> isPeriod(it) || !isCaption(it.text()))
+                        .filter(it -> isPeriod(it) || !(isCaption(it.text()) || isAbbreviationBelow(it, parts)))
                         .toList()),
                 parts.stream()
                         .map(Cell::text)
@@ -129,6 +130,15 @@ final class MeasurementHeadings {
         return split.matches() && !indicators.knows(part.text()) && isCaption(split.group(1))
                 ? Stream.of(Cell.of(split.group(1)), Cell.of(split.group(2)))
                 : Stream.of(part);
+    }
+
+    /** "P" and "E" below a period tell its columns apart, and are not part of the period. Roman numerals are. */
+    private static boolean isAbbreviationBelow(Cell part, List<Cell> heading) {
+        int index = heading.indexOf(part);
+        return index > 0
+                && index == heading.size() - 1
+                && isPeriod(heading.get(index - 1))
+                && ABBREVIATION.matcher(part.text()).matches();
     }
 
     private boolean isCaption(String text) {

@@ -163,8 +163,16 @@ final class CsvDecoder {
         return IntStream.range(0, content.length)
                 .filter(i -> content[i] < 0
                         && !(charset.equals(WINDOWS) && LEFT_SMALL.indexOf(at.applyAsInt(i)) >= 0)
+                        && !(charset.equals(WINDOWS)
+                                && isMeasure(at.applyAsInt(i), at.applyAsInt(i - 1), at.applyAsInt(i + 1)))
                         && !fits(at.applyAsInt(i), at.applyAsInt(i - 1), at.applyAsInt(i + 1)))
                 .count();
+    }
+
+    /** A symbol of a measurement in its usual place, as in "m²", "½ kg" or "3×4". */
+    private static boolean isMeasure(int symbol, int before, int after) {
+        return !Character.isLetter(after)
+                && ("¹²³".indexOf(symbol) >= 0 || ("¼½¾±×÷‰£".indexOf(symbol) >= 0 && !Character.isLetter(before)));
     }
 
     /** A letter of western Europe whose case agrees with its neighbours, or a mark in its usual place. */

@@ -5,6 +5,9 @@ import java.util.List;
 import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.hito.form.typed.DateOrder;
+import org.hito.form.typed.DayParser;
+import org.hito.form.typed.PeriodKind;
 import org.hito.form.typed.PeriodParser;
 import org.hito.platform.BadInput;
 import org.hito.spreadsheet.table.Sheet.Line;
@@ -66,6 +69,12 @@ final class HeadingRows {
 
     static boolean isPeriod(String text) {
         return isYear(text) || isPartOfYear(text);
+    }
+
+    /** A period with its year, such as "T1 2026". */
+    private static boolean isDatedPeriod(String text) {
+        return text.length() <= LONGEST_PERIOD
+                && DayParser.read(text, DateOrder.DMY, PeriodKind.MONTH).isPresent();
     }
 
     private static boolean isPartOfYear(String text) {
@@ -140,6 +149,7 @@ final class HeadingRows {
         boolean onlyUnderMergedGroups =
                 upper.typed(groups[0] + 1).copy() && lower.width() <= groups[groups.length - 1] + 2;
         return isPeriod(upper.cell(groups[0]))
+                || (leading.length > 0 && isDatedPeriod(upper.cell(groups[0])))
                 || recognised * 2L > lower.filled()
                 || leading.length > 0 && (recognised > 0 || onlyUnderMergedGroups);
     }

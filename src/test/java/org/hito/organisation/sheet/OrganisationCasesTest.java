@@ -138,6 +138,16 @@ class OrganisationCasesTest {
         assertThat(page(read)).containsOnlyOnce("Valor no admitido").containsOnlyOnce("Está repetido");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"ciudad_sede", "¿En qué municipio opera?", "Registered city"})
+    void findsTheMunicipalityByAWordOfItsHeading(String heading) {
+        assertThat(ready(csv(
+                        "Razón social;Tipo de actor;cod_municipio;Ciudad de nacimiento;%s\nMieles Tamaná;Empresa;05364;Cali;Jardín"
+                                .formatted(heading))))
+                .extracting(RegisterActorForm::municipality)
+                .containsExactly("Jardín");
+    }
+
     private List<RegisterActorForm> ready(JsonNode read) {
         return table.lines(UUID.fromString(read.path("id").asString()), ImportTable.LineFilter.GOOD, 0, 10).stream()
                 .map(ImportLine::facts)

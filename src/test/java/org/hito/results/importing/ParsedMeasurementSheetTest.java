@@ -450,6 +450,17 @@ class ParsedMeasurementSheetTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"T1 2025,T2 2025,P,E", "marzo 2025,junio 2025,Prog.,Ejec.", "2025-T1,2025-T2,M,R"})
+    void asksWhichOfTwoAbbreviatedColumnsUnderAPeriodWasMeasured(
+            String first, String second, String planned, String executed) {
+        Mapping mapping = text("Indicador;%s;;%s;\n;%s;%s;%3$s;%4$s\nExportaciones;50;41;60;"
+                .formatted(first, second, planned, executed));
+
+        assertThat(mapping.openQuestions()).extracting(Question::key).containsExactly("group");
+        assertThat(values(answered(mapping, "group", executed))).containsExactly("Exp 2025-03-31 41");
+    }
+
     private static List<String> quarters(String indicator, int first) {
         return IntStream.range(0, 8)
                 .mapToObj(it -> indicator + " "

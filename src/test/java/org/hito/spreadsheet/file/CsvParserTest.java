@@ -138,6 +138,14 @@ class CsvParserTest {
                 .isEqualTo("Bogotá");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"Local de 80 m²", "Tanque de 5 M³ en Jericó", "Tubo de ½", "Lote de 3×4 ±1"})
+    void aSymbolOfMeasurementDoesNotMakeAShortWindowsFileUnreadable(String note) {
+        assertThat(read("Nota\n" + note, Charset.forName("windows-1252")).lines())
+                .extracting(Sheet.Line::words)
+                .containsExactly(note);
+    }
+
     private static Sheet read(String text, Charset charset) {
         return new SheetReader().open("hoja.csv", text.getBytes(charset)).sheet(row -> 0, null, null);
     }
