@@ -3,7 +3,6 @@ package org.hito.initiative;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +17,7 @@ import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.platform.NameNormaliser;
 import org.hito.platform.NotFound;
+import org.hito.platform.ReferenceNumbers;
 import org.hito.platform.RequestCache;
 import org.hito.platform.StateConflict;
 import org.hito.platform.StoredEnum;
@@ -162,7 +162,7 @@ public class Initiatives {
 
     private Initiative begin(Registration data, UUID director, List<Instant> passed, @Nullable LocalDate launched) {
         Instant now = clock.instant();
-        String reference = "IC-%d-%03d".formatted(now.atZone(ZoneOffset.UTC).getYear(), repository.nextReference());
+        String reference = ReferenceNumbers.next("IC", now, repository::nextReference);
         Initiative initiative = repository.save(
                 Initiative.imported(UUID.randomUUID(), reference, data, passed, launched, director, now));
         team.add(initiative.id(), director, TeamRole.DIRECTOR, now);

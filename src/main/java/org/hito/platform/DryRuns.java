@@ -10,6 +10,8 @@ import org.springframework.web.context.request.RequestContextHolder;
 @Component
 public class DryRuns {
 
+    private static final ThreadLocal<Boolean> ACTIVE = ThreadLocal.withInitial(() -> false);
+
     private final TransactionTemplate transaction;
 
     DryRuns(TransactionTemplate transaction) {
@@ -18,14 +20,21 @@ public class DryRuns {
 
     /** Call it within a request, and outside any transaction. */
     public <T> T run(Supplier<T> work) {
+        ACTIVE.set(true);
         try {
             return Objects.requireNonNull(transaction.execute(status -> {
                 status.setRollbackOnly();
                 return RequestCache.suspended(work);
             }));
         } finally {
+            ACTIVE.remove();
             // Nobody was refused anything yet, so the commands' audit entries about refusals are dropped.
             AfterRequest.takeWork(RequestContextHolder.currentRequestAttributes());
         }
+    }
+
+    /** Whether the current thread is in a dry run. */
+    static boolean isActive() {
+        return ACTIVE.get();
     }
 }

@@ -2,7 +2,6 @@ package org.hito.project.register;
 
 import java.time.Clock;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,6 +11,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.NotFound;
+import org.hito.platform.ReferenceNumbers;
 import org.hito.platform.RequestCache;
 import org.hito.workflow.task.ProjectNames;
 import org.jspecify.annotations.Nullable;
@@ -112,7 +112,7 @@ public class Projects implements ProjectNames {
     }
 
     private String nextReference() {
-        return "PR-%d-%03d".formatted(clock.instant().atZone(ZoneOffset.UTC).getYear(), repository.nextReference());
+        return ReferenceNumbers.next("PR", clock.instant(), repository::nextReference);
     }
 
     /** Locks, changes and stores the project. Throws unless its initiative is active. */
