@@ -227,6 +227,9 @@ class AuditSentences {
         if (entry.event().equals("council.round-adjourned") && data.get("session") != null) {
             return "trail.council.round-adjourned.to-session";
         }
+        if (data.containsKey("undocumented")) {
+            return "trail." + entry.event() + ".undocumented";
+        }
         boolean secret = entry.event().startsWith("council.ballot-") && !data.containsKey("vote");
         return "trail." + entry.event() + (secret ? ".secret" : "");
     }

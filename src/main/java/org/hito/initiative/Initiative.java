@@ -181,6 +181,11 @@ public class Initiative {
         }
     }
 
+    /** Marks a milestone that was brought in as having no record of its own. A correction of its date removes the mark. */
+    public void markUndocumented(Phase phase) {
+        replace(milestone(phase).asUndocumented());
+    }
+
     /** Corrects the date of an official launch that took place before the import. */
     public void correctImportedLaunch(LocalDate day) {
         launchedOn = day;

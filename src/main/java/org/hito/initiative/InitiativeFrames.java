@@ -99,8 +99,8 @@ public class InitiativeFrames {
                                         ? "NOT_REACHED"
                                         : it.status().name(),
                                 it.round(),
-                                it.planned(),
-                                it.decided() == null ? null : dateFormatter.date(it.decided()),
+                                it.undocumented() ? null : it.planned(),
+                                it.decided() == null || it.undocumented() ? null : dateFormatter.date(it.decided()),
                                 it.broughtIn()))
                         .toList(),
                 running == null ? null : running.name(),

@@ -35,7 +35,7 @@ public class InitiativeList {
     private static final String ROWS =
             """
             SELECT i.id, i.reference, i.name, lower(i.name) AS sort_name, i.status, i.phase, i.director, i.stand_in, i.stand_in_until, i.demo, i.exclusion, i.registered_at,
-              i.held_until, i.whole, m.statuses, m.rounds, m.planned, m.first, m.decided, m.brought_in
+              i.held_until, i.whole, m.statuses, m.rounds, m.planned, m.first, m.decided, m.brought_in, m.undocumented
             FROM (SELECT i.*, seen.whole FROM initiative i
               CROSS JOIN LATERAL (SELECT coalesce(%1$s, false) AS whole) seen
                   WHERE (%1$s OR :names) %2$s
@@ -45,7 +45,7 @@ public class InitiativeList {
              LIMIT :rows) i
             CROSS JOIN LATERAL (SELECT array_agg(status ORDER BY position) AS statuses, array_agg(round ORDER BY position) AS rounds,
               array_agg(planned ORDER BY position) AS planned, array_agg(decided ORDER BY position) AS decided,
-              array_agg(brought_in ORDER BY position) AS brought_in,
+              array_agg(brought_in ORDER BY position) AS brought_in, array_agg(undocumented IS TRUE ORDER BY position) AS undocumented,
               array_agg(coalesce((SELECT c.day_before FROM initiative_plan_change c
                 WHERE c.initiative = initiative_milestone.initiative AND c.phase = initiative_milestone.phase ORDER BY c.id LIMIT 1), planned)
                 ORDER BY position) AS first

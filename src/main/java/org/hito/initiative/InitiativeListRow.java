@@ -65,6 +65,7 @@ record InitiativeListRow(
         List<LocalDate> planned = days(row, "planned");
         @Nullable Timestamp[] decided = (Timestamp[]) row.getArray("decided").getArray();
         Boolean[] broughtIn = (Boolean[]) row.getArray("brought_in").getArray();
+        Boolean[] undocumented = (Boolean[]) row.getArray("undocumented").getArray();
         List<Milestone> milestones = new ArrayList<>();
         for (Phase phase : Arrays.copyOf(Phase.values(), statuses.length)) {
             int n = phase.ordinal();
@@ -75,7 +76,8 @@ record InitiativeListRow(
                     rounds[n],
                     planned.get(n),
                     at == null ? null : at.toInstant(),
-                    broughtIn[n]));
+                    broughtIn[n],
+                    undocumented[n]));
         }
         return List.copyOf(milestones);
     }

@@ -27,7 +27,8 @@ class InitiativeReader {
             """
             SELECT i.*,
               (SELECT coalesce(json_agg(json_build_object('phase', m.phase, 'status', m.status, 'round', m.round,
-                  'planned', m.planned, 'decided', m.decided, 'broughtIn', m.brought_in) ORDER BY m.position), '[]')
+                  'planned', m.planned, 'decided', m.decided, 'broughtIn', m.brought_in,
+                        'undocumented', m.undocumented IS TRUE) ORDER BY m.position), '[]')
                 FROM initiative_milestone m WHERE m.initiative = i.id) AS milestones
             FROM initiative i WHERE i.id =
             """;
@@ -135,7 +136,13 @@ class InitiativeReader {
     }
 
     private record MilestoneRow(
-            String phase, String status, int round, LocalDate planned, @Nullable Instant decided, boolean broughtIn) {
+            String phase,
+            String status,
+            int round,
+            LocalDate planned,
+            @Nullable Instant decided,
+            boolean broughtIn,
+            boolean undocumented) {
 
         Milestone milestone(Phase phase) {
             return new Milestone(
@@ -144,7 +151,8 @@ class InitiativeReader {
                     round,
                     planned,
                     decided,
-                    broughtIn);
+                    broughtIn,
+                    undocumented);
         }
     }
 }

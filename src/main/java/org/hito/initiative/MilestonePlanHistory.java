@@ -34,6 +34,7 @@ public class MilestonePlanHistory {
             LocalDate planned,
             @Nullable LocalDate reached,
             boolean elsewhere,
+            boolean undocumented,
             @Nullable Integer lateBy,
             List<Change> changes) {}
 
@@ -72,6 +73,7 @@ public class MilestonePlanHistory {
                 milestone.planned(),
                 reached,
                 milestone.broughtIn(),
+                milestone.undocumented(),
                 reached == null || milestone.broughtIn() ? null : days.late(milestone.planned(), reached),
                 its);
     }

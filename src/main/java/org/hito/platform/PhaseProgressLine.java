@@ -16,7 +16,8 @@ public record PhaseProgressLine(List<Leg> legs, boolean late) {
     /**
      * A phase: its name, and its milestone's status, round, planned date and decision date.
      *
-     * @param elsewhere whether the milestone was decided before the initiative was imported into Hito
+     * @param elsewhere whether the milestone was decided before the initiative was imported into Hito. Without a decision
+     *     date, it is not documented
      */
     public record Step(
             String phase,

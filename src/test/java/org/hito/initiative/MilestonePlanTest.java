@@ -72,6 +72,6 @@ class MilestonePlanTest {
     }
 
     private static Milestone milestone(Phase phase, MilestoneStatus status, LocalDate planned) {
-        return new Milestone(phase, status, 0, planned, null, false);
+        return new Milestone(phase, status, 0, planned, null, false, false);
     }
 }

@@ -33,6 +33,7 @@ record BringInInitiativeForm(
         @Nullable List<Municipality> municipalities,
         List<String> objectives,
         @Nullable String otherObjective,
+        @Nullable Boolean undocumented,
         @Nullable LocalDate decidedM1,
         @Nullable String decidedByM1,
         @Nullable String minutesM1,
@@ -56,6 +57,14 @@ record BringInInitiativeForm(
         @Nullable List<ActionRow> actions,
         @Nullable String professional,
         @Nullable String secretary) {
+
+    /** What is not documented takes the date and the decider of the fourth milestone. */
+    BringInInitiativeForm {
+        if (Boolean.TRUE.equals(undocumented)) {
+            decidedM1 = decidedM2 = decidedM3 = launchedOn = decidedM4;
+            decidedByM1 = decidedByM2 = decidedByM3 = decidedByM4;
+        }
+    }
 
     record Municipality(String municipality, @Nullable String department) {}
 
@@ -123,11 +132,17 @@ record BringInInitiativeForm(
                 .toList();
     }
 
-    private static @Nullable PassedMilestone passed(
+    private @Nullable PassedMilestone passed(
             Phase phase, @Nullable LocalDate day, @Nullable String by, @Nullable String minutes) {
         return day == null
                 ? null
-                : new PassedMilestone(phase, day, Objects.requireNonNull(by).strip(), minutes, List.of());
+                : new PassedMilestone(
+                        phase,
+                        day,
+                        Objects.requireNonNull(by).strip(),
+                        minutes,
+                        List.of(),
+                        Boolean.TRUE.equals(undocumented) && phase != Phase.IMPLEMENTATION);
     }
 
     /** The planned dates of the future milestones. */

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** The form that corrects the phase and past milestones of an imported initiative. */
 record CorrectArrivalForm(
         Standing phase,
+        @Nullable Boolean undocumented,
         @Nullable LocalDate decidedM1,
         @Nullable String decidedByM1,
         @Nullable LocalDate decidedM2,
@@ -28,6 +29,14 @@ record CorrectArrivalForm(
         @Nullable LocalDate plannedM4,
         String grounds) {
 
+    /** What is not documented takes the date and the decider of the fourth milestone. */
+    CorrectArrivalForm {
+        if (Boolean.TRUE.equals(undocumented)) {
+            decidedM1 = decidedM2 = decidedM3 = launchedOn = decidedM4;
+            decidedByM1 = decidedByM2 = decidedByM3 = decidedByM4;
+        }
+    }
+
     /** The milestones that were decided before the import, in order; their minutes are stored separately. */
     List<PassedMilestone> passed() {
         Map<Phase, PassedMilestone> passed = new LinkedHashMap<>();
@@ -38,12 +47,17 @@ record CorrectArrivalForm(
         return List.copyOf(passed.values());
     }
 
-    private static void add(
-            Map<Phase, PassedMilestone> passed, Phase phase, @Nullable LocalDate day, @Nullable String by) {
+    private void add(Map<Phase, PassedMilestone> passed, Phase phase, @Nullable LocalDate day, @Nullable String by) {
         if (day != null) {
             passed.put(
                     phase,
-                    new PassedMilestone(phase, day, Objects.requireNonNull(by).strip(), null, List.of()));
+                    new PassedMilestone(
+                            phase,
+                            day,
+                            Objects.requireNonNull(by).strip(),
+                            null,
+                            List.of(),
+                            Boolean.TRUE.equals(undocumented) && phase != Phase.IMPLEMENTATION));
         }
     }
 

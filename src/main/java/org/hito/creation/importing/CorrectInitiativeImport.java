@@ -112,10 +112,12 @@ public class CorrectInitiativeImport
         InitiativeImport initiativeImport = subject.arrival();
         ObjectNode data = json.createObjectNode();
         data.put(PHASE, Standing.of(initiativeImport.phase()).name());
-        initiativeImport.passed().forEach(it -> data.put(
+        initiativeImport.passed().stream().filter(it -> !it.undocumented()).forEach(it -> data.put(
                         "decided" + it.phase().milestone(), it.day().toString())
                 .put("decidedBy" + it.phase().milestone(), it.decidedBy()));
-        if (initiative.launchedOn() != null) {
+        if (initiativeImport.undocumented()) {
+            data.put("undocumented", true);
+        } else if (initiative.launchedOn() != null) {
             data.put("launchedOn", initiative.launchedOn().toString());
         }
         return new FormPrefill(
@@ -181,7 +183,7 @@ public class CorrectInitiativeImport
                     it.correctImportedLaunch(form.launchedOn());
                 }
             }
-            return it;
+            return PassedMilestone.markUndocumented(it, form.passed());
         });
         boolean changed = corrections.record(id, before.passed(), form, moves ? null : was.launchedOn());
         if (moves) {

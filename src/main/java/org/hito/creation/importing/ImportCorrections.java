@@ -35,9 +35,15 @@ class ImportCorrections {
         boolean changed = false;
         for (PassedMilestone now : form.passed()) {
             PassedMilestone was = reportedByPhase.remove(now.phase());
-            if (was == null || !now.day().equals(was.day()) || !now.decidedBy().equals(was.decidedBy())) {
-                importTable.correct(id, now.phase(), now.day(), now.decidedBy());
-                auditLog.record(was == null ? now.entry(id) : corrected(id, was, now, form.grounds()));
+            if (was == null
+                    || was.undocumented() != now.undocumented()
+                    || !now.day().equals(was.day())
+                    || !now.decidedBy().equals(was.decidedBy())) {
+                importTable.correct(id, now);
+                auditLog.record(
+                        was == null
+                                ? now.entry(id)
+                                : marked(corrected(id, was, now, form.grounds()), now.undocumented()));
                 changed = true;
             }
         }
@@ -49,13 +55,19 @@ class ImportCorrections {
             changed = true;
         }
         if (launched != null && form.launchedOn() != null && !form.launchedOn().equals(launched)) {
-            auditLog.record(AuditEntry.of(AuditStream.initiative(id), "initiative.earlier-launch-corrected")
-                    .with("was", launched.toString())
-                    .with("launchedOn", form.launchedOn().toString())
-                    .with("grounds", form.grounds()));
+            auditLog.record(marked(
+                    AuditEntry.of(AuditStream.initiative(id), "initiative.earlier-launch-corrected")
+                            .with("was", launched.toString())
+                            .with("launchedOn", form.launchedOn().toString())
+                            .with("grounds", form.grounds()),
+                    Boolean.TRUE.equals(form.undocumented())));
             changed = true;
         }
         return changed;
+    }
+
+    private static AuditEntry marked(AuditEntry entry, boolean undocumented) {
+        return undocumented ? entry.with("undocumented", true) : entry;
     }
 
     private static AuditEntry corrected(UUID id, PassedMilestone was, PassedMilestone now, String grounds) {

@@ -67,6 +67,9 @@ class ImportInitiative {
                         form.launchedOn(),
                         director)
                 .id();
+        if (Boolean.TRUE.equals(form.undocumented())) {
+            initiatives.change(id, it -> PassedMilestone.markUndocumented(it, passed));
+        }
         importTable.add(id, phase, director, clock.instant());
         auditLog.record(AuditEntry.of(AuditStream.initiative(id), "initiative.brought-in")
                 .with("standing", form.phase().name())

@@ -22,6 +22,11 @@ public record InitiativeImport(
         Confirmation confirmation,
         List<PassedMilestone> passed) {
 
+    /** Whether the first three milestones and the launch are not documented. */
+    public boolean undocumented() {
+        return passed.stream().anyMatch(PassedMilestone::undocumented);
+    }
+
     public enum Confirmation {
         /** No council has been asked yet, because there was none at the import. */
         OPEN,

@@ -3,7 +3,6 @@ package org.hito.creation.importing;
 import java.sql.Date;
 import java.sql.Timestamp;
 import java.time.Instant;
-import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -26,7 +25,7 @@ public class InitiativeImportTable {
     private static final String SELECT =
             """
             SELECT a.*, (SELECT coalesce(json_agg(json_build_object('phase', m.phase, 'day', m.day, 'decidedBy', m.decided_by,
-                'minutes', m.minutes, 'files', m.files) ORDER BY array_position(o.phases, m.phase)), '[]')
+                'minutes', m.minutes, 'files', m.files, 'undocumented', m.undocumented IS TRUE) ORDER BY array_position(o.phases, m.phase)), '[]')
               FROM creation_arrival_milestone m WHERE m.initiative = a.initiative
                 AND (a.phase IS NULL OR array_position(o.phases, m.phase) < array_position(o.phases, a.phase))) AS passed
             FROM creation_arrival a,
@@ -76,8 +75,8 @@ public class InitiativeImportTable {
     void saveMilestone(UUID initiative, PassedMilestone it) {
         jdbc.sql(
                         """
-                        INSERT INTO creation_arrival_milestone (initiative, phase, day, decided_by, minutes, files)
-                        VALUES (:initiative, :phase, :day, :by, :minutes, :files)
+                        INSERT INTO creation_arrival_milestone (initiative, phase, day, decided_by, minutes, files, undocumented)
+                        VALUES (:initiative, :phase, :day, :by, :minutes, :files, :undocumented)
                         ON CONFLICT (initiative, phase) DO UPDATE
                         SET day = excluded.day, decided_by = excluded.decided_by, minutes = excluded.minutes, files = excluded.files
                         """)
@@ -86,18 +85,20 @@ public class InitiativeImportTable {
                 .param("day", Date.valueOf(it.day()))
                 .param("by", it.decidedBy())
                 .param("minutes", it.minutes())
+                .param("undocumented", it.undocumented())
                 .param("files", it.files().toArray(String[]::new))
                 .update();
     }
 
     /** Corrects the date and decider of a milestone; its minutes are unchanged. */
-    void correct(UUID initiative, Phase phase, LocalDate day, String by) {
+    void correct(UUID initiative, PassedMilestone it) {
         jdbc.sql(
                         """
-                        INSERT INTO creation_arrival_milestone (initiative, phase, day, decided_by) VALUES (?, ?, ?, ?)
-                        ON CONFLICT (initiative, phase) DO UPDATE SET day = excluded.day, decided_by = excluded.decided_by
+                        INSERT INTO creation_arrival_milestone (initiative, phase, day, decided_by, undocumented) VALUES (?, ?, ?, ?, ?)
+                        ON CONFLICT (initiative, phase) DO UPDATE
+                        SET day = excluded.day, decided_by = excluded.decided_by, undocumented = excluded.undocumented
                         """)
-                .params(initiative, phase.name(), Date.valueOf(day), by)
+                .params(initiative, it.phase().name(), Date.valueOf(it.day()), it.decidedBy(), it.undocumented())
                 .update();
     }
 

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditStream;
+import org.hito.initiative.Initiative;
 import org.hito.initiative.Phase;
 import org.jspecify.annotations.Nullable;
 
@@ -14,18 +15,30 @@ import org.jspecify.annotations.Nullable;
  * @param decidedBy who decided it, as free text
  * @param minutes a reference to its minutes, or null
  * @param files ids of documents
+ * @param undocumented whether it has no record of its own, and repeats the data of the fourth milestone
  */
 public record PassedMilestone(
-        Phase phase, LocalDate day, String decidedBy, @Nullable String minutes, List<String> files) {
+        Phase phase,
+        LocalDate day,
+        String decidedBy,
+        @Nullable String minutes,
+        List<String> files,
+        boolean undocumented) {
 
     /** Returns its audit entry for the imported initiative. */
     AuditEntry entry(UUID initiative) {
-        return AuditEntry.of(AuditStream.initiative(initiative), "initiative.milestone-brought-in")
+        AuditEntry entry = AuditEntry.of(AuditStream.initiative(initiative), "initiative.milestone-brought-in")
                 .with("milestone", phase.milestone())
                 .with("phase", phase.name())
                 .with("decided", day.toString())
                 .with("decidedBy", decidedBy)
                 .with("minutes", minutes == null ? "" : minutes)
                 .with("broughtIn", true);
+        return undocumented ? entry.with("undocumented", true) : entry;
+    }
+
+    static Initiative markUndocumented(Initiative initiative, List<PassedMilestone> passed) {
+        passed.stream().filter(PassedMilestone::undocumented).forEach(it -> initiative.markUndocumented(it.phase()));
+        return initiative;
     }
 }

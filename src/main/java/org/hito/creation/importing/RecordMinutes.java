@@ -67,7 +67,9 @@ public class RecordMinutes implements FormCommand<InitiativeImportContext, Passe
 
     @Override
     public FormPrefill prefill(InitiativeImportContext subject) {
-        List<PassedMilestone> passed = subject.arrival().passed();
+        List<PassedMilestone> passed = subject.arrival().passed().stream()
+                .filter(it -> !it.undocumented())
+                .toList();
         ObjectNode data = json.createObjectNode();
         passed.stream()
                 .filter(it -> it.files().isEmpty())
@@ -108,7 +110,8 @@ public class RecordMinutes implements FormCommand<InitiativeImportContext, Passe
                 before.day(),
                 form.decidedBy().strip(),
                 form.minutes().strip(),
-                List.copyOf(files));
+                List.copyOf(files),
+                before.undocumented());
         importTable.saveMilestone(id, after);
         auditLog.record(AuditEntry.of(AuditStream.initiative(id), "initiative.earlier-minutes")
                 .with("milestone", after.phase().milestone())

@@ -196,7 +196,7 @@ public class RequestImportConfirmation
         initiativeImport
                 .passed()
                 .forEach(it -> lines.add(say(
-                        "creation.arrival.item.passed",
+                        it.undocumented() ? "creation.arrival.item.undocumented" : "creation.arrival.item.passed",
                         it.phase().number(),
                         say("creation.milestone." + it.phase()),
                         dateFormatter.day(it.day()),
@@ -213,6 +213,7 @@ public class RequestImportConfirmation
                 texts,
                 language,
                 "creation.arrival.item.stands",
+                "creation.arrival.item.undocumented",
                 "creation.arrival.item.passed",
                 "creation.arrival.item.where",
                 "creation.arrival.item.request");

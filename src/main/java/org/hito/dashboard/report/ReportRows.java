@@ -138,6 +138,9 @@ class ReportRows {
 
     private List<Object> milestone(Timeline.Line line, MilestoneForecast milestoneForecast) {
         Phase phase = milestoneForecast.milestone().phase();
+        if (milestoneForecast.milestone().undocumented()) {
+            return row(phase, null, null, null, null, null, text.get("platform.phase.undocumented"));
+        }
         if (milestoneForecast.milestone().broughtIn()) {
             return row(
                     phase, null, null, milestoneForecast.reached(), null, null, text.get("platform.phase.elsewhere"));

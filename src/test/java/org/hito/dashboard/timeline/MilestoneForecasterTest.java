@@ -141,10 +141,19 @@ class MilestoneForecasterTest {
                         1,
                         LocalDate.of(2027, 3, 1),
                         Instant.parse("2027-02-12T15:00:00Z"),
+                        false,
                         false),
-                new Milestone(Phase.STRATEGY, second, 0, LocalDate.of(2027, 3, 15), null, false),
-                new Milestone(Phase.STRUCTURING, MilestoneStatus.PENDING, 0, LocalDate.of(2027, 6, 1), null, false),
-                new Milestone(Phase.IMPLEMENTATION, MilestoneStatus.PENDING, 0, LocalDate.of(2027, 9, 1), null, false));
+                new Milestone(Phase.STRATEGY, second, 0, LocalDate.of(2027, 3, 15), null, false, false),
+                new Milestone(
+                        Phase.STRUCTURING, MilestoneStatus.PENDING, 0, LocalDate.of(2027, 6, 1), null, false, false),
+                new Milestone(
+                        Phase.IMPLEMENTATION,
+                        MilestoneStatus.PENDING,
+                        0,
+                        LocalDate.of(2027, 9, 1),
+                        null,
+                        false,
+                        false));
         InitiativeList.Row row = new InitiativeList.Row(
                 UUID.randomUUID(),
                 "IC-2027-001",

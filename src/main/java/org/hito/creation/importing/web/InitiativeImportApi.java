@@ -53,11 +53,18 @@ class InitiativeImportApi {
     /**
      * @param decidedBy as free text
      * @param files ids of documents
+     * @param undocumented whether it has no record of its own, and repeats the data of the fourth milestone
      */
-    record PassedJson(Phase phase, LocalDate decided, String decidedBy, @Nullable String minutes, List<String> files) {
+    record PassedJson(
+            Phase phase,
+            LocalDate decided,
+            String decidedBy,
+            @Nullable String minutes,
+            List<String> files,
+            boolean undocumented) {
 
         static PassedJson of(PassedMilestone it) {
-            return new PassedJson(it.phase(), it.day(), it.decidedBy(), it.minutes(), it.files());
+            return new PassedJson(it.phase(), it.day(), it.decidedBy(), it.minutes(), it.files(), it.undocumented());
         }
     }
 

@@ -47,6 +47,7 @@ public record InitiativeJson(
      * @param inTime whether it was approved by its planned date; null until it is approved, and if that was before the
      *     import
      * @param broughtIn whether it was decided before the initiative was imported
+     * @param undocumented whether it has no record of its own, and repeats the data of the fourth milestone
      */
     record MilestoneJson(
             Phase phase,
@@ -57,7 +58,8 @@ public record InitiativeJson(
             LocalDate firstPlanned,
             int replanned,
             @Nullable Boolean inTime,
-            boolean broughtIn) {}
+            boolean broughtIn,
+            boolean undocumented) {}
 
     record MemberJson(String role, String username, String displayName) {}
 }

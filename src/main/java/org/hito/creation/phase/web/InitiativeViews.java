@@ -165,6 +165,7 @@ public class InitiativeViews implements ApiView<Initiative, InitiativeJson> {
                 decided == null || milestone.broughtIn() || !milestone.status().approved()
                         ? null
                         : !calendar.dayOf(decided).isAfter(milestone.planned()),
-                milestone.broughtIn());
+                milestone.broughtIn(),
+                milestone.undocumented());
     }
 }

@@ -36,6 +36,7 @@ class PortfolioApi {
      * @param firstPlanned the date in the original plan
      * @param movedBy working days from the original to the current planned date; negative if it was brought forward
      * @param broughtIn whether it was decided before the initiative was imported
+     * @param undocumented whether it has no record of its own, and repeats the data of the fourth milestone
      */
     @Schema(name = "StationJson")
     record MilestoneForecastJson(
@@ -45,7 +46,8 @@ class PortfolioApi {
             @Nullable Instant decided,
             LocalDate firstPlanned,
             int movedBy,
-            boolean broughtIn) {}
+            boolean broughtIn,
+            boolean undocumented) {}
 
     /**
      * @param who the names of those who can do it
@@ -123,7 +125,8 @@ class PortfolioApi {
                 it.reached() == null ? null : it.milestone().decided(),
                 move.from(),
                 move.workingDays(),
-                it.milestone().broughtIn());
+                it.milestone().broughtIn(),
+                it.milestone().undocumented());
     }
 
     private static @Nullable CouncilJson council(Timeline.@Nullable Council it) {
