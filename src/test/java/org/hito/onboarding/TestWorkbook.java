@@ -25,6 +25,8 @@ public final class TestWorkbook {
     /** A number with an Excel format. */
     public record Formatted(Number number, String format) {}
 
+    record StruckOut(Number number) {}
+
     private final Map<String, List<List<Object>>> sheets = new LinkedHashMap<>();
 
     /** @param headings separated by semicolons */
@@ -88,6 +90,9 @@ public final class TestWorkbook {
                 } else if (cell instanceof Formatted shown) {
                     sheet.value(row, column, shown.number());
                     sheet.style(row, column).format(shown.format()).set();
+                } else if (cell instanceof StruckOut struck) {
+                    sheet.value(row, column, struck.number());
+                    sheet.style(row, column).strikethrough().set();
                 } else if (cell instanceof LocalDate day) {
                     sheet.value(row, column, day);
                     sheet.style(row, column).format("dd/mm/yyyy").set();

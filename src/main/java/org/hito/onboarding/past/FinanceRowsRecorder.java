@@ -20,6 +20,7 @@ import org.hito.finance.contribution.RecordContributionForm;
 import org.hito.finance.contribution.Valuation;
 import org.hito.finance.ledger.Spendings;
 import org.hito.organisation.register.ParticipantRegister;
+import org.hito.platform.NameNormaliser;
 import org.hito.project.register.Projects;
 import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.mapping.Message;
@@ -73,8 +74,9 @@ class FinanceRowsRecorder {
 
         for (HistoricalSheetRow row : workbook.rows(PastSheet.PLEDGES)) {
             ObjectNode form = read(row, known, currencies, workbook).put("initiative", initiative.toString());
+            boolean mayBeStored = row.isValid() && !workbook.rowDecisions().isComparedWithForm(row.contributor());
             Optional<Contribution> same = stored.stream()
-                    .filter(it -> row.isValid() && isSame(it, form))
+                    .filter(it -> mayBeStored && isSameInstalment(it, row, form) && isSame(it, form))
                     .findFirst();
             if (same.isPresent()) {
                 stored.remove(same.get());
@@ -84,6 +86,17 @@ class FinanceRowsRecorder {
                         .ifPresent(it -> workbook.add(List.of(ImportItem.created(Contribution.TYPE, it.id()))));
             }
         }
+    }
+
+    /** The instalments of one agreement differ in their due date or, if the row has none, in their purpose. */
+    private static boolean isSameInstalment(Contribution stored, HistoricalSheetRow row, ObjectNode form) {
+        if (row.written("due").isEmpty()) {
+            return row.written("purpose").isEmpty()
+                    || NameNormaliser.of(row.written("purpose")).equals(NameNormaliser.of(stored.purpose()));
+        }
+        LocalDate due = LocalDate.parse(form.path("due").asString());
+        LocalDate until = stored.until();
+        return due.equals(stored.due()) || due.equals(stored.firstDue()) || (until != null && !due.isAfter(until));
     }
 
     private boolean isSame(Contribution stored, ObjectNode form) {
@@ -108,7 +121,7 @@ class FinanceRowsRecorder {
                 .orElse(Spendings.CURRENCY);
         ObjectNode form = JsonNodeFactory.instance
                 .objectNode()
-                .put("contributor", row.text("contributor"))
+                .put("contributor", row.contributor())
                 .put("currency", currency)
                 .put(
                         "project",

@@ -33,7 +33,7 @@ import org.springframework.stereotype.Component;
 public final class HistoricalDataImportRun {
 
     /** Rows of one sheet. Each is recorded by itself, in the preview too. */
-    static final int MAX_ROWS = 2_000;
+    public static final int MAX_ROWS = 2_000;
 
     /** The services that every run shares. */
     @Component
@@ -48,6 +48,7 @@ public final class HistoricalDataImportRun {
     private final Map<Class<?>, Vocabulary<?>> vocabularies = new HashMap<>();
     private final List<ImportItem> items = new ArrayList<>();
     private final List<String> decisions = new ArrayList<>();
+    private final RowDecisions rowDecisions;
 
     HistoricalDataImportRun(
             Initiative initiative,
@@ -55,13 +56,15 @@ public final class HistoricalDataImportRun {
             List<MappedSheet> sheets,
             HistoricalDataProblems findings,
             ImportProgress.Task progress,
-            Services services) {
+            Services services,
+            RowDecisions rowDecisions) {
         this.initiative = initiative;
         this.arrivedOn = arrivedOn;
         this.sheets = sheets;
         this.findings = findings;
         this.progress = progress;
         this.services = services;
+        this.rowDecisions = rowDecisions;
     }
 
     /** What was recorded, each record after those that it depends on. */
@@ -76,6 +79,10 @@ public final class HistoricalDataImportRun {
 
     Initiative initiative() {
         return initiative;
+    }
+
+    RowDecisions rowDecisions() {
+        return rowDecisions;
     }
 
     LocalDate arrivedOn() {
@@ -97,7 +104,7 @@ public final class HistoricalDataImportRun {
                 throw new TooLarge("problem.past-rows", sheet.sheet().name(), MAX_ROWS);
             }
             sheet.sheet().lines().stream()
-                    .filter(it -> !VoidMark.isIn(it))
+                    .filter(it -> !VoidMark.isIn(it) && !rowDecisions.leavesOut(sheet.sheet(), it))
                     .forEach(it -> rows.add(new HistoricalSheetRow(kind, sheet, it, this)));
         }
         return rows;

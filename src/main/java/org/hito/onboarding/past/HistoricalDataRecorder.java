@@ -58,6 +58,7 @@ public class HistoricalDataRecorder {
             Initiative initiative,
             LocalDate arrivedOn,
             List<MappedSheet> all,
+            RowDecisions rowDecisions,
             HistoricalDataProblems findings,
             ImportProgress.Task progress) {
         HistoricalDataSchema schema = schema();
@@ -72,7 +73,7 @@ public class HistoricalDataRecorder {
                     .forEach(it -> findings.note("VOID_ROW", sheet.sheet().name(), "", it.number()));
         }
         HistoricalDataImportRun workbook =
-                new HistoricalDataImportRun(initiative, arrivedOn, sheets, findings, progress, services);
+                new HistoricalDataImportRun(initiative, arrivedOn, sheets, findings, progress, services, rowDecisions);
         List<Project> added = projects.record(workbook);
         indicators.record(workbook);
         measurements.record(workbook);

@@ -71,6 +71,10 @@ final class HistoricalSheetRow {
         return text;
     }
 
+    String contributor() {
+        return workbook.rowDecisions().contributor(sheet.sheet(), text("contributor"));
+    }
+
     /** @param unit that a cell may name, such as a currency */
     Optional<BigDecimal> number(String key, String unit) {
         Cell cell = cell(key);

@@ -2,31 +2,36 @@ package org.hito.onboarding.workbook;
 
 import java.io.IOException;
 import java.io.OutputStream;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.dhatim.fastexcel.Workbook;
-import org.dhatim.fastexcel.Worksheet;
 import org.hito.creation.importing.ImportInitiativeCommand;
 import org.hito.finance.accounting.AccountingField;
 import org.hito.form.FieldType;
 import org.hito.form.FormField;
 import org.hito.form.FormOption;
+import org.hito.onboarding.past.HistoricalSheetColumn;
 import org.hito.onboarding.past.PastSheet;
 import org.hito.spreadsheet.mapping.Message;
+import org.hito.spreadsheet.table.NamedCurrency;
 import org.hito.workflow.task.FormCommands;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Writes the workbook template for importing an initiative. It contains a fictitious example to overwrite. */
 @Component
 public class InitiativeImportTemplate {
 
-    private static final int WIDE = 30;
+    /** The lists of the form whose place the dated pledges and the annual plans take. They are still imported. */
+    private static final Set<String> OMITTED_LISTS = Set.of(WorkbookRow.CASH, "actions");
+
+    private static final List<String> CURRENCIES =
+            Stream.of(NamedCurrency.values()).map(Enum::name).toList();
     private static final List<AccountingField> LEDGER_COLUMNS = List.of(
             AccountingField.DAY,
             AccountingField.TYPE,
@@ -44,61 +49,57 @@ public class InitiativeImportTemplate {
     private final InitiativeImportExample example;
     private final MessageSource texts;
     private final FormCommands forms;
+    private final HistoricalExamples historicalExamples;
 
-    InitiativeImportTemplate(InitiativeImportExample example, MessageSource texts, FormCommands forms) {
+    InitiativeImportTemplate(
+            InitiativeImportExample example,
+            MessageSource texts,
+            FormCommands forms,
+            HistoricalExamples historicalExamples) {
         this.example = example;
         this.texts = texts;
         this.forms = forms;
+        this.historicalExamples = historicalExamples;
     }
 
     public void write(OutputStream to) throws IOException {
-        ObjectNode example = this.example.today();
+        List<TemplateSheet> sheets = new ArrayList<>();
+        SheetPart.of(forms.form(ImportInitiativeCommand.class, null).schema(), text("creation.arrival.sheet")).stream()
+                .filter(it -> !OMITTED_LISTS.contains(it.list()))
+                .forEach(it -> sheets.add(formSheet(it)));
+        Stream.of(PastSheet.values()).forEach(it -> sheets.add(historicalSheet(it)));
+        sheets.add(new TemplateSheet(
+                text("ledger.title"),
+                LEDGER_COLUMNS.stream()
+                        .map(it -> new TemplateSheet.Column(Message.of(it).in(texts), options(it)))
+                        .toList(),
+                List.of(historicalExamples.ledgerRow())));
         try (Workbook workbook = new Workbook(to, "Hito", "1.0")) {
-            List<SheetPart> parts = SheetPart.of(
-                    forms.form(ImportInitiativeCommand.class, null).schema(), text("creation.arrival.sheet"));
-            for (SheetPart part : parts) {
-                Worksheet sheet = workbook.newWorksheet(part.name());
-                headings(sheet, part.fields().stream().map(FormField::label).toList());
-                int row = 1;
-                for (JsonNode it : part.list().isEmpty() ? List.<JsonNode>of(example) : example.path(part.list())) {
-                    line(sheet, row++, part.fields(), it);
-                }
-            }
-            for (PastSheet kind : PastSheet.values()) {
-                headings(
-                        workbook.newWorksheet(Message.of(kind).in(texts)),
-                        kind.columns().stream()
-                                .map(it -> kind.label(it).in(texts))
-                                .toList());
-            }
-            headings(
-                    workbook.newWorksheet(text("ledger.title")),
-                    LEDGER_COLUMNS.stream().map(it -> Message.of(it).in(texts)).toList());
-            writeOptions(workbook.newWorksheet(text("creation.arrival.sheet.words")), choices(parts));
+            TemplateSheet.write(workbook, sheets, text("creation.arrival.sheet.words"));
         }
     }
 
-    private static void headings(Worksheet sheet, List<String> headings) {
-        for (int i = 0; i < headings.size(); i++) {
-            sheet.inlineString(0, i, headings.get(i));
-            sheet.width(i, WIDE);
-        }
-        sheet.range(0, 0, 0, Math.max(0, headings.size() - 1))
-                .style()
-                .bold()
-                .wrapText(true)
-                .set();
-        sheet.freezePane(0, 1);
+    private TemplateSheet formSheet(SheetPart part) {
+        JsonNode answers = example.today();
+        Stream<JsonNode> rows = part.isList() ? answers.path(part.list()).valueStream() : Stream.of(answers);
+        return new TemplateSheet(
+                part.name(),
+                part.fields().stream()
+                        .map(it -> new TemplateSheet.Column(it.label(), options(it)))
+                        .toList(),
+                rows.map(row -> part.fields().stream()
+                                .map(it -> cell(it, row.path(it.key())))
+                                .toList())
+                        .toList());
     }
 
-    /** Everything is text, so that nothing is a formula and no number loses a digit. */
-    private void line(Worksheet sheet, int row, List<FormField> fields, JsonNode answers) {
-        for (int i = 0; i < fields.size(); i++) {
-            String cell = cell(fields.get(i), answers.path(fields.get(i).key()));
-            if (!cell.isEmpty()) {
-                sheet.inlineString(row, i, cell);
-            }
-        }
+    private TemplateSheet historicalSheet(PastSheet kind) {
+        return new TemplateSheet(
+                Message.of(kind).in(texts),
+                kind.columns().stream()
+                        .map(it -> new TemplateSheet.Column(kind.label(it).in(texts), options(it)))
+                        .toList(),
+                List.of(historicalExamples.row(kind)));
     }
 
     private String cell(FormField field, JsonNode answer) {
@@ -119,40 +120,31 @@ public class InitiativeImportTemplate {
                 .orElse(value);
     }
 
-    /** The allowed options, by sheet and column. */
-    private Map<String, List<String>> choices(List<SheetPart> parts) {
-        Map<String, List<String>> choices = new LinkedHashMap<>();
-        for (SheetPart part : parts) {
-            part.fields()
-                    .forEach(it -> choices.put(
-                            part.name() + ": " + it.label(),
-                            it.options().stream().map(FormOption::label).toList()));
-        }
-        for (PastSheet kind : PastSheet.values()) {
-            kind.columns()
-                    .forEach(it -> choices.put(
-                            Message.of(kind).in(texts) + ": " + kind.label(it).in(texts), labels(it.options())));
-        }
-        choices.put(
-                text("ledger.title") + ": " + text("AccountingField.TYPE"),
-                List.of(text("EntrySide.INCOME"), text("EntrySide.EXPENSE")));
-        choices.values().removeIf(List::isEmpty);
-        return choices;
+    private List<String> options(FormField field) {
+        return field.type() == FieldType.CHECKBOX
+                ? yesOrNo()
+                : field.options().stream().map(FormOption::label).toList();
     }
 
-    private List<String> labels(List<Enum<?>> options) {
-        return options.stream().map(it -> Message.of(it).in(texts)).toList();
+    private List<String> options(HistoricalSheetColumn column) {
+        return switch (column.key()) {
+            case "currency" -> CURRENCIES;
+            case "signed" -> yesOrNo();
+            default ->
+                column.options().stream().map(it -> Message.of(it).in(texts)).toList();
+        };
     }
 
-    private static void writeOptions(Worksheet sheet, Map<String, List<String>> choices) {
-        headings(sheet, List.copyOf(choices.keySet()));
-        int column = 0;
-        for (List<String> options : choices.values()) {
-            for (int i = 0; i < options.size(); i++) {
-                sheet.inlineString(i + 1, column, options.get(i));
-            }
-            column++;
-        }
+    private List<String> options(AccountingField field) {
+        return switch (field) {
+            case TYPE -> List.of(text("EntrySide.INCOME"), text("EntrySide.EXPENSE"));
+            case CURRENCY -> CURRENCIES;
+            default -> List.of();
+        };
+    }
+
+    private List<String> yesOrNo() {
+        return List.of(text("creation.arrival.sheet.yes"), text("creation.arrival.sheet.no"));
     }
 
     private String text(String key) {

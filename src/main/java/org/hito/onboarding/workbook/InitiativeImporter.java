@@ -12,6 +12,7 @@ import org.hito.form.FormValue;
 import org.hito.form.FormValues;
 import org.hito.initiative.Initiative;
 import org.hito.onboarding.past.HistoricalDataRecorder;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.platform.BadInput;
 import org.hito.spreadsheet.mapping.ImportSchema;
 import org.hito.spreadsheet.mapping.Mapping;
@@ -51,6 +52,8 @@ public class InitiativeImporter implements Importer {
     private final MessageSource texts;
     private final HistoricalDataRecorder past;
     private final HistoricalDataAccess access;
+    private final ParticipantRegister participants;
+    private final HistoricalExamples historicalExamples;
 
     InitiativeImporter(
             ImportInitiativeCommand start,
@@ -62,7 +65,9 @@ public class InitiativeImporter implements Importer {
             UploadStore uploads,
             MessageSource texts,
             HistoricalDataRecorder past,
-            HistoricalDataAccess access) {
+            HistoricalDataAccess access,
+            ParticipantRegister participants,
+            HistoricalExamples historicalExamples) {
         this.start = start;
         this.known = known;
         this.example = example;
@@ -73,6 +78,8 @@ public class InitiativeImporter implements Importer {
         this.texts = texts;
         this.past = past;
         this.access = access;
+        this.participants = participants;
+        this.historicalExamples = historicalExamples;
     }
 
     @Override
@@ -82,25 +89,30 @@ public class InitiativeImporter implements Importer {
 
     @Override
     public ImportSchema authorisedSchema(@Nullable UUID scope) {
-        if (scope != null) {
-            access.importable(scope);
+        if (scope == null) {
+            return schema(WorkbookSchema.Scope.BOTH, List.of());
         }
-        return schema(scope == null ? WorkbookSchema.Scope.BOTH : WorkbookSchema.Scope.PAST);
+        access.importable(scope);
+        return schema(
+                WorkbookSchema.Scope.PAST,
+                participants.of(scope).stream().map(it -> it.actor().name()).toList());
     }
 
     /** Only the sheets that fill the form. */
     public ImportSchema authorisedFormSchema() {
-        return schema(WorkbookSchema.Scope.FORM);
+        return schema(WorkbookSchema.Scope.FORM, List.of());
     }
 
-    private WorkbookSchema schema(WorkbookSchema.Scope scope) {
+    private WorkbookSchema schema(WorkbookSchema.Scope scope, List<String> registered) {
         TaskForms.PreparedForm form = forms.form(ImportInitiativeCommand.class, null);
         FormSchema spanish = form.form().schema();
         FormSchema english = spanish.localised(formTexts.of(form.form(), Locale.ENGLISH));
         return new WorkbookSchema(
                 new InitiativeSchema(form, new FormVocabulary(List.of(spanish, english), texts), texts),
                 past.schema(),
-                scope);
+                scope,
+                registered,
+                historicalExamples);
     }
 
     @Override
@@ -129,13 +141,21 @@ public class InitiativeImporter implements Importer {
         if (mapping.sheets().isEmpty()) {
             throw new BadInput("problem.arrival-sheet-unknown");
         }
-        return new WorkbookReport(mapping, texts);
+        WorkbookReport report = new WorkbookReport(mapping, texts);
+        mapping.sheets().stream()
+                .flatMap(it -> review(mapping).leftOut(it.sheet()))
+                .forEach(report::remark);
+        return report;
+    }
+
+    WorkbookReview review(Mapping mapping) {
+        return ((WorkbookSchema) mapping.schema()).review(mapping.answers());
     }
 
     ObjectNode answers(Mapping mapping, WorkbookReport report) {
         InitiativeSchema schema = schema(mapping);
-        WorkbookAnswers answers =
-                new WorkbookAnswers(((WorkbookSchema) mapping.schema()).formSheets(mapping), schema, example, report);
+        WorkbookAnswers answers = new WorkbookAnswers(
+                ((WorkbookSchema) mapping.schema()).formSheets(mapping), schema, example, report, review(mapping));
         ObjectNode data = answers.read();
         answers.locate(start.errors(schema.form(), data), texts);
         return data;

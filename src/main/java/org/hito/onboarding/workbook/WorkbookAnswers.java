@@ -8,11 +8,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hito.form.FieldError;
 import org.hito.form.FormField;
 import org.hito.form.FormOption;
 import org.hito.form.HtmlFormDecoder;
 import org.hito.form.RowRule;
+import org.hito.onboarding.past.RowDecisions;
 import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.table.Sheet;
@@ -32,6 +34,8 @@ import tools.jackson.databind.node.ObjectNode;
 final class WorkbookAnswers {
 
     private static final String PHASE = "phase";
+    private static final Pattern EARLY_MILESTONE = Pattern.compile("(decided|decidedBy|minutes)M[123]|launchedOn");
+    private static final Set<String> CONTRIBUTOR_FIELDS = Set.of("actor", "contributor");
     private static final String UNUSED_ROW = "UNUSED_ROW";
     private static final Pattern TOTAL = Pattern.compile("(?i)((sub|grand? )?total(e?s)?|suma?) ");
 
@@ -47,20 +51,29 @@ final class WorkbookAnswers {
     private final Set<String> reportedPaths = new HashSet<>();
     private final List<MappedSheet> sheets;
     private final boolean wholeExample;
+    private final RowDecisions rowDecisions;
 
     WorkbookAnswers(
-            List<MappedSheet> sheets, InitiativeSchema schema, InitiativeImportExample example, WorkbookReport report) {
+            List<MappedSheet> sheets,
+            InitiativeSchema schema,
+            InitiativeImportExample example,
+            WorkbookReport report,
+            RowDecisions rowDecisions) {
         this.sheets = sheets;
         this.schema = schema;
         this.example = example;
         this.report = report;
         wholeExample =
                 sheets.stream().flatMap(it -> it.sheet().lines().stream()).anyMatch(it -> example.isTried(it.cells()));
+        this.rowDecisions = rowDecisions;
     }
 
     /** Returns the answers, and reports the cells that could not be read. */
     ObjectNode read() {
         sheets.forEach(this::readSheet);
+        if ("OPERATING".equals(parameters.getFirst(PHASE)) && !mentionsEarlyMilestones()) {
+            parameters.putIfAbsent("undocumented", List.of("true"));
+        }
         TaskForms.PreparedForm form = schema.form();
         form.initial().properties().stream()
                 .filter(it ->
@@ -69,6 +82,13 @@ final class WorkbookAnswers {
         ObjectNode data = HtmlFormDecoder.decode(form.schema(), parameters, form.initial());
         origins.forEach((path, origin) -> review(path, origin, data));
         return data;
+    }
+
+    private boolean mentionsEarlyMilestones() {
+        return origins.entrySet().stream()
+                .filter(it -> EARLY_MILESTONE.matcher(it.getKey()).matches())
+                .flatMap(it -> Stream.ofNullable(it.getValue().answer()))
+                .anyMatch(it -> it.filled() || it.error() != null);
     }
 
     private void readSheet(MappedSheet sheet) {
@@ -81,8 +101,13 @@ final class WorkbookAnswers {
         int limit = part.isList() ? RowRule.MAX_ROWS : 1;
         int index = 0;
         for (List<FieldCell> cells : schema.records(sheet, it -> report.skip(UNUSED_ROW, name, it))) {
-            List<CellAnswer> answers = CellAnswer.of(cells, schema.words());
             Sheet.Line line = cells.get(0).line();
+            if (rowDecisions.leavesOut(sheet.sheet(), line)) {
+                continue;
+            }
+            List<CellAnswer> answers = CellAnswer.of(cells, schema.words()).stream()
+                    .map(it -> withChosenName(sheet.sheet(), it))
+                    .toList();
             if (answers.stream().noneMatch(CellAnswer::filled)) {
                 // The form drops such a row, which would shift the rows of its errors.
                 report.skip(UNUSED_ROW, name, line);
@@ -99,6 +124,18 @@ final class WorkbookAnswers {
                 add(part, index++, name, answers);
             }
         }
+    }
+
+    private CellAnswer withChosenName(Sheet sheet, CellAnswer answer) {
+        return CONTRIBUTOR_FIELDS.contains(answer.source().field().key())
+                ? new CellAnswer(
+                        answer.source(),
+                        answer.values().stream()
+                                .map(it -> rowDecisions.contributor(sheet, it))
+                                .toList(),
+                        answer.error(),
+                        answer.note())
+                : answer;
     }
 
     /** The reader keeps "Total aportes", which could be a firm. A real row, however, has something in its choice columns. */

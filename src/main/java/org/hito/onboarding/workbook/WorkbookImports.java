@@ -52,6 +52,7 @@ public class WorkbookImports {
     private final CommunityCalendar calendar;
     private final DryRuns dryRuns;
     private final ImportProgress running;
+    private final OrganisationWarnings organisationWarnings;
 
     WorkbookImports(
             InitiativeImporter importer,
@@ -64,7 +65,8 @@ public class WorkbookImports {
             ImportBatches batches,
             CommunityCalendar calendar,
             DryRuns dryRuns,
-            ImportProgress running) {
+            ImportProgress running,
+            OrganisationWarnings organisationWarnings) {
         this.importer = importer;
         this.past = past;
         this.importSideEffects = importSideEffects;
@@ -76,6 +78,7 @@ public class WorkbookImports {
         this.calendar = calendar;
         this.dryRuns = dryRuns;
         this.running = running;
+        this.organisationWarnings = organisationWarnings;
     }
 
     /** Call it outside any transaction. */
@@ -135,7 +138,15 @@ public class WorkbookImports {
         List<ImportItem> ofForm = scope == null ? importSideEffects.ofNewInitiative(initiative.id()) : List.of();
         LocalDate arrivedOn =
                 calendar.dayOf(importTable.of(initiative.id()).orElseThrow().broughtAt());
-        HistoricalDataImportRun workbook = past.record(initiative, arrivedOn, mapping.sheets(), report, progress);
+        WorkbookReview review = importer.review(mapping);
+        HistoricalDataImportRun workbook =
+                past.record(initiative, arrivedOn, mapping.sheets(), review, report, progress);
+        if (scope == null) {
+            organisationWarnings.notAdmitted(initiative.id()).forEach(report::remark);
+        }
+        organisationWarnings
+                .similar(initiative.id(), organisationsBefore, review)
+                .forEach(report::remark);
         List<ImportItem> items = Stream.of(
                         importSideEffects.organisationsSince(initiative.id(), organisationsBefore),
                         ofForm,

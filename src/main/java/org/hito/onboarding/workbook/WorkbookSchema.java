@@ -1,8 +1,14 @@
 package org.hito.onboarding.workbook;
 
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.hito.onboarding.past.HistoricalDataImportRun;
 import org.hito.onboarding.past.HistoricalDataSchema;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.ColumnChoice;
@@ -14,11 +20,13 @@ import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.Question;
 import org.hito.spreadsheet.table.Sheet;
 import org.hito.spreadsheet.table.Workbook;
+import org.hito.spreadsheet.value.VoidMark;
 import org.jspecify.annotations.Nullable;
 
 /**
  * All sheets of a workbook: those of the initiative's import form, and those of its historical data. Every sheet is
- * recognised, so that none is mistaken for another, but only those that the import needs are read.
+ * recognised, so that none is mistaken for another, but only those that the import needs are read. An instance serves one upload, whose
+ * sheets it remembers in order to compare them.
  */
 final class WorkbookSchema implements ImportSchema {
 
@@ -33,11 +41,23 @@ final class WorkbookSchema implements ImportSchema {
     private final InitiativeSchema form;
     private final HistoricalDataSchema past;
     private final Scope scope;
+    private final List<String> registered;
+    private final HistoricalExamples examples;
+    private final List<Workbook> workbooks = new ArrayList<>();
+    private final IdentityHashMap<Workbook, List<Sheet>> tables = new IdentityHashMap<>();
+    private final Map<Answers, WorkbookReview> reviews = new HashMap<>();
 
-    WorkbookSchema(InitiativeSchema form, HistoricalDataSchema past, Scope scope) {
+    WorkbookSchema(
+            InitiativeSchema form,
+            HistoricalDataSchema past,
+            Scope scope,
+            List<String> registered,
+            HistoricalExamples examples) {
         this.form = form;
         this.past = past;
         this.scope = scope;
+        this.registered = registered;
+        this.examples = examples;
     }
 
     InitiativeSchema form() {
@@ -60,8 +80,47 @@ final class WorkbookSchema implements ImportSchema {
 
     @Override
     public List<Sheet> sheets(Workbook workbook) {
+        return tables.computeIfAbsent(workbook, it -> {
+            workbooks.add(it);
+            return findTables(it);
+        });
+    }
+
+    WorkbookReview review(Answers answers) {
+        return reviews.computeIfAbsent(
+                answers, it -> new WorkbookReview(reviewedRows(Mapping.of(this, workbooks, it)), registered));
+    }
+
+    /** The ledger reviews its own rows, and a sheet with too many rows is refused later. */
+    private List<WorkbookRow> reviewedRows(Mapping mapping) {
+        List<WorkbookRow> rows = new ArrayList<>();
+        Iterator<MappedSheet> used = mapping.sheets().iterator();
+        int number = 0;
+        for (Mapping.SheetChoice choice : mapping.sheetChoices()) {
+            number++;
+            if (choice.target().isEmpty()) {
+                continue;
+            }
+            MappedSheet sheet = used.next();
+            boolean historical = past.holds(sheet);
+            boolean reviewed = historical
+                    ? !past.isLedger(sheet)
+                    : form.part(sheet.target()).isList();
+            if (reviewed && sheet.sheet().lines().size() <= HistoricalDataImportRun.MAX_ROWS) {
+                for (Sheet.Line line : sheet.sheet().lines()) {
+                    if (!historical || !VoidMark.isIn(line)) {
+                        rows.add(new WorkbookRow(number, sheet, line, form));
+                    }
+                }
+            }
+        }
+        return rows;
+    }
+
+    private List<Sheet> findTables(Workbook workbook) {
         return workbook.grids().stream()
                 .filter(it -> !it.hidden())
+                .map(examples::removeFrom)
                 .map(it -> form.table(it, row -> Math.max(form.knownHeadings(row), past.knownHeadings(row))))
                 .filter(it -> !past.isEmptyTemplate(it))
                 .toList();
@@ -94,7 +153,10 @@ final class WorkbookSchema implements ImportSchema {
 
     @Override
     public List<Question> questions(MappedSheet sheet) {
-        return owner(sheet.target()).questions(sheet);
+        return Stream.concat(
+                        owner(sheet.target()).questions(sheet).stream(),
+                        review(sheet.answers()).questions(sheet.sheet()))
+                .toList();
     }
 
     @Override

@@ -1,0 +1,130 @@
+package org.hito.onboarding.workbook;
+
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.hito.form.typed.DateRange;
+import org.hito.platform.NameNormaliser;
+
+/** Finds the pledges that a workbook names twice, on one sheet or on several. */
+final class RepeatedPledges {
+
+    private static final String AMOUNT = "amount";
+    private static final String ON_TWO_SHEETS = "PLEDGE_ON_TWO_SHEETS";
+
+    private RepeatedPledges() {}
+
+    /** @param pledges of one contributor in one currency */
+    static List<RowDoubt> identical(List<WorkbookRow> pledges) {
+        Map<List<Object>, WorkbookRow> seen = new HashMap<>();
+        List<RowDoubt> doubts = new ArrayList<>();
+        for (WorkbookRow row : pledges) {
+            WorkbookRow first = seen.putIfAbsent(terms(row), row);
+            if (first != null) {
+                doubts.add(RowDoubt.of(row, "REPEATED_ROW", first.place()));
+            }
+        }
+        return doubts;
+    }
+
+    private static List<Object> terms(WorkbookRow row) {
+        return List.of(
+                row.amount(AMOUNT).stripTrailingZeros(),
+                purpose(row),
+                Stream.of("pledgedOn", "due", "from", "until").map(row::period).toList(),
+                Stream.of("project", "inKind")
+                        .map(row::text)
+                        .map(NameNormaliser::of)
+                        .toList());
+    }
+
+    /**
+     * Compares the lists of the form with the dated pledges. A dated pledge prevails, because it has the due date.
+     *
+     * @param pledges of one contributor in one currency
+     */
+    static List<RowDoubt> acrossSheets(List<WorkbookRow> pledges) {
+        List<WorkbookRow> dated = pledges.stream()
+                .filter(it -> it.isIn(WorkbookRow.PLEDGES) && it.text("inKind").isEmpty())
+                .toList();
+        List<WorkbookRow> cash =
+                pledges.stream().filter(it -> it.isIn(WorkbookRow.CASH)).toList();
+        List<WorkbookRow> commitments =
+                pledges.stream().filter(it -> it.isIn(WorkbookRow.COMMITMENTS)).toList();
+        if (cash.isEmpty()) {
+            return compare(commitments, dated);
+        }
+        List<RowDoubt> doubts = compare(cash, dated);
+        // Cash replaces its contributor's commitments, so they must not count again once the cash is left out.
+        if (doubts.stream()
+                        .filter(it -> it.leavesOut() && it.row().isIn(WorkbookRow.CASH))
+                        .count()
+                == cash.size()) {
+            commitments.forEach(it -> doubts.add(onTwoSheets(it, dated.get(0)).asCertain()));
+        }
+        return doubts;
+    }
+
+    private static List<RowDoubt> compare(List<WorkbookRow> ofForm, List<WorkbookRow> dated) {
+        List<RowDoubt> doubts = new ArrayList<>();
+        List<WorkbookRow> unmatched = new ArrayList<>(dated);
+        List<WorkbookRow> others = new ArrayList<>();
+        for (WorkbookRow row : ofForm) {
+            unmatched.stream()
+                    .filter(it -> hasAmount(row, it.amount(AMOUNT)) && hasSameTerms(row, it))
+                    .findFirst()
+                    .ifPresentOrElse(
+                            it -> {
+                                unmatched.remove(it);
+                                doubts.add(onTwoSheets(row, it).asCertain());
+                            },
+                            () -> others.add(row));
+        }
+        BigDecimal instalments =
+                unmatched.stream().map(it -> it.amount(AMOUNT)).reduce(BigDecimal.ZERO, BigDecimal::add);
+        for (WorkbookRow row : others) {
+            unmatched.stream()
+                    .filter(it -> hasAmount(row, it.amount(AMOUNT)))
+                    .findFirst()
+                    .map(it -> onTwoSheets(row, it))
+                    .or(() -> unmatched.stream()
+                            .findFirst()
+                            .filter(it -> hasAmount(row, instalments))
+                            .map(it -> RowDoubt.of(
+                                    row, "SUM_OF_PLEDGES", it.mapped().sheet().name())))
+                    .ifPresent(doubts::add);
+        }
+        return doubts;
+    }
+
+    /** Cash that was received stays instead of the dated pledge, because it also records the receipt. */
+    private static RowDoubt onTwoSheets(WorkbookRow ofForm, WorkbookRow dated) {
+        return ofForm.option("status").equals("RECEIVED")
+                ? RowDoubt.of(dated, ON_TWO_SHEETS, ofForm.place())
+                : RowDoubt.of(ofForm, ON_TWO_SHEETS, dated.place());
+    }
+
+    private static boolean hasAmount(WorkbookRow row, BigDecimal amount) {
+        return row.amount(AMOUNT).compareTo(amount) == 0;
+    }
+
+    /** A commitment has no start, so its purpose identifies it. Cash must start with the pledge, and last until it is due. */
+    private static boolean hasSameTerms(WorkbookRow ofForm, WorkbookRow dated) {
+        LocalDate until = ofForm.period("until").map(DateRange::last).orElse(LocalDate.MIN);
+        return dated.period("due").filter(it -> it.last().isAfter(until)).isEmpty()
+                && (ofForm.isIn(WorkbookRow.COMMITMENTS)
+                        ? purpose(ofForm).equals(purpose(dated))
+                        : dated.text("project").isEmpty()
+                                && ofForm.period("from")
+                                        .map(DateRange::first)
+                                        .equals(dated.period("pledgedOn").map(DateRange::first)));
+    }
+
+    private static String purpose(WorkbookRow row) {
+        return NameNormaliser.of(row.text(row.isIn(WorkbookRow.COMMITMENTS) ? "description" : "purpose"));
+    }
+}

@@ -1,0 +1,55 @@
+package org.hito.onboarding.workbook;
+
+import java.util.List;
+import org.hito.spreadsheet.mapping.Message;
+import org.hito.spreadsheet.mapping.Question;
+import org.hito.spreadsheet.mapping.Remark;
+
+/**
+ * A reason why a row of a workbook may not belong in the import.
+ *
+ * @param code of the warning
+ * @param certain whether the row is left out without a question
+ */
+record RowDoubt(WorkbookRow row, String code, Message reason, boolean certain) {
+
+    private static final String SKIP = "SKIP";
+
+    static RowDoubt of(WorkbookRow row, String code, Object... arguments) {
+        return new RowDoubt(row, code, Message.of("past.review." + code, arguments), false);
+    }
+
+    RowDoubt asCertain() {
+        return new RowDoubt(row, code, reason, true);
+    }
+
+    boolean leavesOut() {
+        return certain || SKIP.equals(question().answer());
+    }
+
+    Question question() {
+        String key = "keep." + row.sheetNumber() + "." + row.line().number();
+        return new Question(
+                key,
+                describe("past.review.question"),
+                List.of(
+                        new Question.Option(SKIP, Message.of("past.review.skip")),
+                        new Question.Option("IMPORT", Message.of("past.review.import"))),
+                row.mapped().answers().get(key),
+                remark(code, "past.review.assumed"));
+    }
+
+    Remark leftOut() {
+        return remark("ROW_LEFT_OUT", "past.review.left-out");
+    }
+
+    private Remark remark(String warning, String key) {
+        return Remark.of(warning, describe(key))
+                .inSheet(row.mapped().sheet().name())
+                .inRows(List.of(row.line().number()));
+    }
+
+    private Message describe(String key) {
+        return Message.of(key, row.line().number(), row.line().words(), reason);
+    }
+}

@@ -1,0 +1,278 @@
+package org.hito.onboarding;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.multipart;
+
+import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Supplier;
+import org.apache.commons.compress.archivers.zip.ZipFile;
+import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.identity.community.CommunitySettings;
+import org.hito.organisation.enrolment.RegionSetting;
+import org.hito.spreadsheet.file.SheetReader;
+import org.hito.testing.Answer;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
+import org.hito.testing.HitoTest;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.ApplicationContext;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.mock.web.MockMultipartFile;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Tests the questions and warnings of a workbook's preview. */
+@HitoTest
+@AtDepth(Depth.CI)
+class WorkbookReviewTest {
+
+    @Autowired
+    ApplicationContext beans;
+
+    private ArrivalScene scene;
+    private LocalDate day;
+
+    @BeforeEach
+    void aDirectorWithACouncil() {
+        scene = new ArrivalScene(beans);
+        day = LocalDate.of(scene.today.getYear() - 1, 2, 16);
+    }
+
+    @AfterEach
+    void restoreTheCouncil() {
+        scene.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Firmado,0", "RECEIVED,9000000"})
+    void aPledgeOnThreeSheetsIsOnePledge(String status, long received) {
+        JsonNode preview = preview(commitment(cash(pledged(), 9_000_000, status, day)), "");
+
+        assertThat(total(preview)).isEqualTo(9_000_000);
+        assertThat(preview.at("/totals/funders/0/received").asLong()).isEqualTo(received);
+        assertThat(warnings(preview, "ROW_LEFT_OUT")).isNotEmpty();
+    }
+
+    @Test
+    void aCommitmentThatIsAlsoADatedPledgeCountsOnce() {
+        assertThat(total(preview(commitment(pledged()), ""))).isEqualTo(9_000_000);
+    }
+
+    @Test
+    void asksAboutTheSameAmountWithOtherDates() {
+        asks(cash(pledged(), 9_000_000, "Firmado", day.plusMonths(1)), "PLEDGE_ON_TWO_SHEETS", 18_000_000, 9_000_000);
+    }
+
+    @Test
+    void asksAboutAnAgreementBesideItsInstalments() {
+        asks(
+                cash(pledge(pledged(), funder(), 4_000_000, 2), 13_000_000, "Firmado", day),
+                "SUM_OF_PLEDGES",
+                26_000_000,
+                13_000_000);
+    }
+
+    @Test
+    void asksAboutAnIdenticalRow() {
+        asks(pledge(pledged(), funder(), 9_000_000, 1), "REPEATED_ROW", 18_000_000, 9_000_000);
+    }
+
+    @Test
+    void asksAboutAnAmountInMillions() {
+        asks(pledge(pledged(), funder(), 35, 2), "SMALL_AMOUNT", 9_000_035, 9_000_000);
+    }
+
+    @Test
+    void asksAboutAStruckOutRow() {
+        asks(
+                pledge(pledged(), funder(), new TestWorkbook.StruckOut(2_000_000), 2),
+                "STRUCK_OUT_ROW",
+                11_000_000,
+                9_000_000);
+    }
+
+    @Test
+    void asksAboutAnAbbreviatedFunder() {
+        TestWorkbook workbook = pledge(pledged(), "Corp. " + scene.mark, 3_000_000, 2);
+        JsonNode open = preview(workbook, "");
+        JsonNode question = warnings(open, "ORGANISATION_ASSUMED").get(0);
+
+        assertThat(open.at("/totals/funders")).hasSize(2);
+        assertThat(preview(workbook, firstOption(question))
+                        .at("/totals/funders")
+                        .findValuesAsString("name"))
+                .containsExactly(funder());
+    }
+
+    @Test
+    void aSecondInstalmentIsNewAndRaisesNoQuestion() {
+        Stage stage = scene.stage(TestWorkbook.confirm(scene.api, 201, scene.director, preview(pledged(), "")));
+
+        JsonNode preview = scene.preview(stage, pledge(pledges(new TestWorkbook()), funder(), 9_000_000, 2));
+
+        assertThat(total(preview)).isEqualTo(18_000_000);
+        assertThat(preview.path("warnings")).noneMatch(it -> it.hasNonNull("question"));
+        assertThat(total(scene.preview(stage, pledge(pledges(new TestWorkbook()), funder(), 9_000_000, 1))))
+                .isEqualTo(9_000_000);
+    }
+
+    @Test
+    void anInstalmentBesideReceivedCashIsNotTakenForThatCash() {
+        TestWorkbook workbook =
+                pledge(pledge(pledges(scene.operating()), funder(), 9_000_000, 0), funder(), 9_000_000, 1);
+
+        assertThat(total(preview(cash(workbook, 9_000_000, "RECEIVED", day), "")))
+                .isEqualTo(18_000_000);
+    }
+
+    @Test
+    void namesFirmsThatAreNotAdmittedAndOrganisationsThatResembleKnownOnes() {
+        TestWorkbook.confirm(scene.api, 201, scene.director, preview(pledged(), ""));
+
+        TestWorkbook workbook = scene.operating()
+                .sheet("Actores", "name;kind;chainLink;size;constituted;municipality")
+                .row("Actores", "Hilos " + scene.mark, "FIRM", "FINAL_GOODS", "SMALL", "sí", "B/quilla")
+                .row("Actores", funder() + "s", "SUPPORT_PRIVATE", "", "", "", "Neira");
+
+        JsonNode preview = previewInRegion(workbook, "Barranquilla");
+
+        assertThat(warnings(preview, "FIRM_NOT_ADMITTED").toString())
+                .contains("Hilos " + scene.mark, "B/quilla", "región");
+        assertThat(warnings(preview, "SIMILAR_ORGANISATION").toString()).contains("«" + funder() + "»");
+    }
+
+    @Test
+    void aPreviewUsesUpNoReference() {
+        Supplier<List<Map<String, Object>>> counters = () -> beans.getBean(JdbcClient.class)
+                .sql("SELECT last_value FROM pg_sequences WHERE sequencename LIKE '%reference' ORDER BY sequencename")
+                .query()
+                .listOfRows();
+        var before = counters.get();
+
+        JsonNode preview = preview(
+                scene.operating()
+                        .sheet("Proyectos", "Proyecto;Etapa;Tipo;Intervención;Inicio;Presupuesto")
+                        .row("Proyectos", "Marca", "IDEA", "TRADE", "ONE_TO_ONE", day, 5_000_000),
+                "");
+
+        assertThat(counters.get()).isEqualTo(before);
+        Stage stage = scene.stage(TestWorkbook.confirm(scene.api, 201, scene.director, preview));
+        assertThat(scene.get(stage, "").path("reference").asString()).matches("IC-\\d{4}-\\d+");
+        assertThat(counters.get()).isNotEqualTo(before);
+    }
+
+    @Test
+    void theTemplateHasListsAndExamplesThatAreNotImported() throws Exception {
+        byte[] template = scene.api
+                .mvc()
+                .perform(get("/api/initiatives/brought-in/template.xlsx")
+                        .with(scene.api.as().person(scene.director)))
+                .andReturn()
+                .getResponse()
+                .getContentAsByteArray();
+
+        JsonNode preview = JsonMapper.shared()
+                .readTree(Answer.of(
+                        scene.api.mvc(),
+                        201,
+                        multipart("/api/workbook-imports")
+                                .file(new MockMultipartFile("file", "hito.xlsx", null, template))
+                                .with(scene.api.as().person(scene.director))));
+
+        assertThat(new SheetReader().open("hito.xlsx", template).grids())
+                .hasSize(12)
+                .allMatch(it -> it.rows().size() > 1);
+        assertThat(preview.path("faults")).isEmpty();
+        assertThat(preview.at("/totals/records").findValuesAsString("type"))
+                .isSubsetOf("initiative", "new-organisation");
+        try (ZipFile zip = ZipFile.builder().setByteArray(template).get()) {
+            assertThat(zip.getInputStream(zip.getEntry("xl/worksheets/sheet3.xml")))
+                    .asString(StandardCharsets.UTF_8)
+                    .contains("type=\"list\"", "'Palabras para elegir'!$");
+        }
+    }
+
+    private JsonNode previewInRegion(TestWorkbook workbook, String region) {
+        UUID administrator = scene.creation.person("admin", "ADMINISTRATOR");
+        String before = beans.getBean(CommunitySettings.class).value(beans.getBean(RegionSetting.class));
+        scene.api.setting(administrator, RegionSetting.NAME, region);
+        try {
+            return preview(workbook, "");
+        } finally {
+            scene.api.setting(administrator, RegionSetting.NAME, before);
+        }
+    }
+
+    private void asks(TestWorkbook workbook, String code, long withRow, long withoutRow) {
+        JsonNode open = preview(workbook, "");
+        assertThat(total(open)).isEqualTo(withRow);
+        assertThat(warnings(open, code)).hasSize(1);
+        JsonNode question = warnings(open, code).get(0);
+        assertThat(scene.money.page("/imports/columns/" + open.path("id").asString()))
+                .contains(question.path("question").asString(), "¿Se importa?");
+        assertThat(total(preview(workbook, firstOption(question)))).isEqualTo(withoutRow);
+    }
+
+    private static String firstOption(JsonNode question) {
+        return "?answer=" + question.path("question").asString() + ":"
+                + question.at("/options/0").asString();
+    }
+
+    private String funder() {
+        return "Corporación " + scene.mark;
+    }
+
+    private TestWorkbook pledged() {
+        return pledge(pledges(scene.operating()), funder(), 9_000_000, 1);
+    }
+
+    private static TestWorkbook pledges(TestWorkbook workbook) {
+        return workbook.sheet(
+                "Aportes",
+                "Aportante;Origen de los recursos;Valor comprometido;Fecha del compromiso;Fecha de pago prevista;Propósito del aporte");
+    }
+
+    private TestWorkbook pledge(TestWorkbook workbook, String funder, Object amount, int dueInYears) {
+        return workbook.row("Aportes", funder, "Privado", amount, day, day.plusYears(dueInYears), "Convenio 7");
+    }
+
+    private TestWorkbook cash(TestWorkbook workbook, long amount, String status, LocalDate from) {
+        return workbook.sheet("Efectivo", "contributor;source;amount;currency;status;from;until;purpose")
+                .row("Efectivo", funder(), "PRIVATE", amount, "COP", status, from, day.plusYears(1), "Operación");
+    }
+
+    private TestWorkbook commitment(TestWorkbook workbook) {
+        return workbook.sheet("Compromisos", "actor;kindOfCommitment;description;amount;currency;signatory;until")
+                .row("Compromisos", funder(), "Dinero", "Convenio 7", 9_000_000, "COP", "Luz", day.plusYears(2));
+    }
+
+    private JsonNode preview(TestWorkbook workbook, String query) {
+        JsonNode preview = workbook.upload(scene.api, scene.director, query);
+        assertThat(preview.path("faults")).isEmpty();
+        return preview;
+    }
+
+    private static long total(JsonNode preview) {
+        return preview.at("/totals/funders")
+                .valueStream()
+                .mapToLong(it -> it.path("pledged").asLong())
+                .sum();
+    }
+
+    private static List<JsonNode> warnings(JsonNode preview, String code) {
+        return preview.path("warnings")
+                .valueStream()
+                .filter(it -> it.path("code").asString().equals(code))
+                .toList();
+    }
+}
