@@ -198,4 +198,10 @@ public class Annulments {
                 .param(records.toArray(UUID[]::new))
                 .update();
     }
+
+    /** The SQL condition that a record was annulled after a moment. */
+    public static String annulledAfter(String type, String column, String moment) {
+        return "EXISTS (SELECT 1 FROM annulment a WHERE a.record = %s AND a.type = '%s' AND a.at > %s)"
+                .formatted(column, type, moment);
+    }
 }

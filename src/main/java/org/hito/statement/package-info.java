@@ -12,6 +12,7 @@
             "document",
             "finance :: allocation",
             "finance :: contribution",
+            "finance :: ledger",
             "finance :: statement",
             "firms",
             "identity :: community",

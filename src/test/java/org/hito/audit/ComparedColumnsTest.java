@@ -149,6 +149,7 @@ public class ComparedColumnsTest {
             creation_arrival | phase brought_at item confirmation | the imported answers and earlier minutes
             creation_arrival_milestone | minutes files | the imported answers and earlier minutes
             creation_arrival_import | * | the imported answers and earlier minutes
+            finance_comparison finance_entry_origin | * | voucher numbers, and what an accounting import remembers
             import_batch | * | the list of the records that an import stored
             creation_registration | deployment form_version | which form, task or rules a record came from
             creation_reopening creation_rework | * | reopened milestones

@@ -2,10 +2,12 @@ package org.hito.annulment.batch;
 
 import java.sql.Timestamp;
 import java.time.Clock;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.hito.annulment.Annulments;
 import org.hito.audit.AuditLog;
@@ -156,5 +158,17 @@ public class ImportBatches {
                 .params(batch, limit)
                 .query(Rows.of(KeptItem.class))
                 .list();
+    }
+
+    /** Those of the records that belong to an import which was annulled as a whole. */
+    public Set<UUID> ofAnnulledImports(Collection<UUID> records) {
+        return records.isEmpty()
+                ? Set.of()
+                : jdbc.sql(
+                                "SELECT it.record FROM annulment a JOIN import_item it ON it.batch = a.record WHERE a.type = ? AND it.record = ANY (?)")
+                        .param(ImportBatch.TYPE)
+                        .param(records.toArray(UUID[]::new))
+                        .query((row, n) -> row.getObject(1, UUID.class))
+                        .set();
     }
 }

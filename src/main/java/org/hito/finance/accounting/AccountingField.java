@@ -1,6 +1,7 @@
 package org.hito.finance.accounting;
 
 import io.swagger.v3.oas.annotations.Hidden;
+import java.util.List;
 import org.hito.spreadsheet.mapping.ImportField;
 
 /**
@@ -30,14 +31,26 @@ public enum AccountingField {
     CONTRACT,
     BUDGET_LINE,
     CATEGORY,
-    /** The action of the annual plan that an expense pays for. Rows are not compared by it, so no response has it. */
+    /** The action of the annual plan that an expense pays for. Rows are not compared by it, so no response has it or the fields below. */
     @Hidden
-    ACTION;
+    ACTION,
+    @Hidden
+    VOUCHER,
+    /** The running balance. */
+    @Hidden
+    BALANCE,
+    /** Yes or no, as is the next. */
+    @Hidden
+    VOID,
+    @Hidden
+    IN_KIND;
+
+    static final List<AccountingField> AMOUNTS = List.of(AMOUNT, INCOME, EXPENSE, DEBIT, CREDIT);
 
     ImportField field() {
         return switch (this) {
             case DAY -> ImportField.of(this, ImportField.Type.DATE).asRequired();
-            case AMOUNT, INCOME, EXPENSE, DEBIT, CREDIT -> ImportField.of(this, ImportField.Type.NUMBER);
+            case AMOUNT, INCOME, EXPENSE, DEBIT, CREDIT, BALANCE -> ImportField.of(this, ImportField.Type.NUMBER);
             case CONTRIBUTOR -> ImportField.of(this, ImportField.Type.TEXT).asRepeatable();
             default -> ImportField.of(this, ImportField.Type.TEXT);
         };

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.finance.contribution.Contribution;
@@ -18,9 +19,10 @@ import org.hito.platform.NotFound;
 import org.hito.platform.TaxId;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.ImportSchema;
+import org.hito.spreadsheet.mapping.Mapping;
 import org.hito.spreadsheet.upload.ImportProgress;
-import org.hito.spreadsheet.upload.Importer;
 import org.hito.spreadsheet.upload.Imports;
+import org.hito.spreadsheet.upload.RememberingImporter;
 import org.hito.spreadsheet.upload.Upload;
 import org.hito.spreadsheet.upload.UploadedFile;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +34,7 @@ import org.springframework.stereotype.Component;
  * steps. Any member of the initiative's team may import.
  */
 @Component
-public class AccountingImporter implements Importer {
+public class AccountingImporter implements RememberingImporter {
 
     static final String NAME = "accounting";
 
@@ -45,6 +47,7 @@ public class AccountingImporter implements Importer {
     private final InitiativeAccess access;
     private final TeamAccess team;
     private final MessageSource texts;
+    private final ImportMemory memory;
 
     AccountingImporter(
             Imports imports,
@@ -53,7 +56,8 @@ public class AccountingImporter implements Importer {
             Organisations organisations,
             InitiativeAccess access,
             TeamAccess team,
-            MessageSource texts) {
+            MessageSource texts,
+            ImportMemory memory) {
         this.imports = imports;
         this.contributions = contributions;
         this.projects = projects;
@@ -61,6 +65,7 @@ public class AccountingImporter implements Importer {
         this.access = access;
         this.team = team;
         this.texts = texts;
+        this.memory = memory;
     }
 
     @Override
@@ -78,7 +83,7 @@ public class AccountingImporter implements Importer {
     @Override
     public ImportSchema authorisedSchema(@Nullable UUID scope) {
         return new AccountingSchema(
-                texts, sources(authorised(Objects.requireNonNull(scope)).id()));
+                texts, sources(authorised(Objects.requireNonNull(scope)).id()), false);
     }
 
     @Override
@@ -92,12 +97,21 @@ public class AccountingImporter implements Importer {
         return previewPath(upload);
     }
 
+    @Override
+    public Optional<Answers> recall(UUID scope, Mapping mapping) {
+        return memory.recall(scope, mapping);
+    }
+
     public String previewPath(Upload upload) {
         return uploadPath(upload.scope()) + "/" + upload.id();
     }
 
     /** For the API: stores a file whose columns and size are valid. */
-    public Upload store(UUID initiative, UploadedFile file, Answers answers) {
+    public Upload store(UUID initiative, UploadedFile file, Answers given, boolean remember) {
+        Answers answers = remember
+                ? recall(initiative, imports.read(this, initiative, List.of(file), given))
+                        .orElse(given)
+                : given;
         return imports.store(this, initiative, List.of(file), answers, (upload, task) -> {
             read(upload, texts);
             return upload;

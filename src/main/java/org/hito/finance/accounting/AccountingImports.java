@@ -1,19 +1,12 @@
 package org.hito.finance.accounting;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import org.hito.annulment.batch.ImportBatches;
 import org.hito.annulment.batch.ImportKind;
-import org.hito.finance.accounting.AccountingReport.ReportedRow;
 import org.hito.initiative.TeamAccess;
-import org.hito.platform.ApiWarning;
 import org.hito.platform.DryRuns;
-import org.hito.platform.Sha256;
 import org.hito.platform.StateConflict;
-import org.hito.spreadsheet.mapping.ImportWarning;
 import org.hito.spreadsheet.upload.ImportProgress;
 import org.hito.spreadsheet.upload.Upload;
 import org.hito.spreadsheet.upload.UploadStore;
@@ -38,6 +31,7 @@ public class AccountingImports {
     private final TransactionTemplate transaction;
     private final DryRuns dryRuns;
     private final MessageSource texts;
+    private final ImportMemory memory;
 
     AccountingImports(
             LedgerWriter writer,
@@ -46,7 +40,8 @@ public class AccountingImports {
             ImportProgress progress,
             TransactionTemplate transaction,
             DryRuns dryRuns,
-            MessageSource texts) {
+            MessageSource texts,
+            ImportMemory memory) {
         this.writer = writer;
         this.batches = batches;
         this.uploads = uploads;
@@ -54,6 +49,7 @@ public class AccountingImports {
         this.transaction = transaction;
         this.dryRuns = dryRuns;
         this.texts = texts;
+        this.memory = memory;
     }
 
     @Bean
@@ -66,7 +62,7 @@ public class AccountingImports {
     }
 
     /** Call it outside any transaction. */
-    public AccountingReport preview(Upload upload) {
+    public AccountingPreview preview(Upload upload) {
         try (ImportProgress.Task task = progress.track(upload.fileName())) {
             return dryRuns.run(() -> run(upload, task, false));
         }
@@ -76,7 +72,7 @@ public class AccountingImports {
     AccountingReport confirm(Upload upload, @Nullable String digest) {
         try (ImportProgress.Task task = progress.begin(upload.fileName())) {
             return Objects.requireNonNull(transaction.execute(status -> {
-                AccountingReport report = run(upload, task, true);
+                AccountingReport report = run(upload, task, true).report();
                 if (digest != null && !digest.equals(report.digest())) {
                     throw StateConflict.harmless("problem.accounting-changed");
                 }
@@ -88,7 +84,7 @@ public class AccountingImports {
         }
     }
 
-    private AccountingReport run(Upload upload, ImportProgress.Task task, boolean confirmed) {
+    private AccountingPreview run(Upload upload, ImportProgress.Task task, boolean confirmed) {
         UUID initiative = Objects.requireNonNull(upload.scope());
         AccountingFileReader file = AccountingImporter.read(upload, texts);
         task.expect(file.rows().size());
@@ -100,27 +96,12 @@ public class AccountingImports {
             batches.add(batch, written.items());
         }
 
-        List<ImportWarning> warnings = new ArrayList<>(upload.mapping().warnings(texts));
-        file.remarks().forEach(it -> warnings.add(it.in(texts)));
-        for (ReportedRow row : written.rows()) {
-            row.doubts()
-                    .forEach(it -> warnings.add(new ImportWarning(
-                            it.code(), it.text(), null, List.of(), List.of(row.row()), null, List.of())));
+        AccountingOutcome outcome = new AccountingOutcome(file, written, texts);
+        AccountingReport report = outcome.report(upload, batch);
+        if (confirmed) {
+            memory.remember(upload, file, report);
         }
-        return new AccountingReport(
-                upload.id(),
-                digest(written.added()),
-                confirmed ? written.added().size() : 0,
-                written.rows(),
-                written.missing(),
-                warnings,
-                batch);
-    }
-
-    private static String digest(List<ReportedRow> added) {
-        return Sha256.hex(added.stream()
-                .map(it -> it.values() + " "
-                        + it.doubts().stream().map(ApiWarning::code).toList())
-                .collect(Collectors.joining("\n")));
+        return new AccountingPreview(
+                report, outcome.questions(), upload.mapping().answers());
     }
 }

@@ -8,7 +8,6 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.hito.finance.accounting.AccountingReport.ReportedRow;
-import org.hito.finance.accounting.AccountingReport.RowOutcome;
 import org.hito.finance.contribution.Contributions;
 import org.hito.finance.contribution.FundedProjectLookup;
 import org.hito.finance.contribution.RecordReceipt;
@@ -75,12 +74,10 @@ class AccountingRowRecorder {
     ReportedRow record(UUID initiative, AccountingRow row, Consumer<UUID> onEntry) {
         try {
             onEntry.accept(savepoints.run(() -> submit(initiative, row)));
-            return new ReportedRow(
-                    row.number(), RowOutcome.NEW, row.values(), null, List.of(), null, PlausibilityWarnings.take());
+            return ReportedRow.unmatched(row, null, PlausibilityWarnings.take());
         } catch (ProblemException rejection) {
             PlausibilityWarnings.take();
-            return new ReportedRow(
-                    row.number(), RowOutcome.REFUSED, row.values(), null, List.of(), reason(rejection), List.of());
+            return ReportedRow.unmatched(row, reason(rejection), List.of());
         }
     }
 

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.hito.finance.ledger.Spendings;
+import org.hito.spreadsheet.mapping.Answers;
+import org.hito.spreadsheet.mapping.ColumnChoice;
 import org.hito.spreadsheet.mapping.ImportSchema;
 import org.hito.spreadsheet.mapping.ImportTarget;
 import org.hito.spreadsheet.mapping.MappedSheet;
@@ -13,6 +15,7 @@ import org.hito.spreadsheet.mapping.Question;
 import org.hito.spreadsheet.mapping.Remark;
 import org.hito.spreadsheet.mapping.Vocabulary;
 import org.hito.spreadsheet.table.Cell;
+import org.hito.spreadsheet.table.Sheet;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 
@@ -43,7 +46,15 @@ final class AccountingSchema implements ImportSchema {
     private final Vocabulary<EntrySide> sides;
     private final Vocabulary<ExpenseCategory> categories;
 
-    AccountingSchema(MessageSource texts, FundingSourceMatcher fundingSourceMatcher) {
+    private final Vocabulary<AccountingField> lesserHeadings = new Vocabulary<>();
+    private final boolean inWorkbook;
+
+    /** @param inWorkbook whether doubtful rows are asked about with the columns, because a workbook's preview asks nothing */
+    AccountingSchema(MessageSource texts, FundingSourceMatcher fundingSourceMatcher, boolean inWorkbook) {
+        this.inWorkbook = inWorkbook;
+        for (AccountingField field : AccountingField.values()) {
+            lesserHeadings.add(field, Vocabulary.words(texts, Message.of(field).key() + ".else"));
+        }
         this.fundingSourceMatcher = fundingSourceMatcher;
         this.target = new ImportTarget(
                 "movements",
@@ -74,6 +85,27 @@ final class AccountingSchema implements ImportSchema {
     }
 
     @Override
+    public List<@Nullable String> proposeColumns(ImportTarget movements, Sheet sheet, Answers answers) {
+        return new AccountingColumns(movements, sheet, lesserHeadings).propose(answers);
+    }
+
+    @Override
+    public List<ColumnChoice> columnChoices(ImportTarget movements, Sheet sheet, List<@Nullable String> proposed) {
+        return new AccountingColumns(movements, sheet, lesserHeadings).choices(proposed);
+    }
+
+    @Override
+    public boolean isPreviewAnswer(String key) {
+        return Stream.of(
+                        RowDecision.KEY,
+                        RowSources.SOURCE,
+                        RowSources.CURRENCY,
+                        AccountantsTotal.KEY,
+                        RememberedAnswers.KEY)
+                .anyMatch(it -> key.equals(it) || key.startsWith(it + "."));
+    }
+
+    @Override
     public List<Message> problems(MappedSheet sheet) {
         long layouts = LAYOUTS.stream()
                 .filter(layout -> layout.stream().anyMatch(it -> sheet.has(it.name())))
@@ -99,6 +131,16 @@ final class AccountingSchema implements ImportSchema {
             options.add(new Question.Option("NONE", Message.of("accounting.question.contribution.NONE")));
             questions.add(Question.of(
                     CONTRIBUTION, Message.of("accounting.question.contribution"), options, sheet.answers()));
+        }
+        if (sheet.has(AccountingField.DAY.name()) && problems(sheet).isEmpty()) {
+            AccountingSheet content = new AccountingSheet(sheet, this);
+            questions.addAll(content.selection().questions());
+            if (inWorkbook) {
+                content.rows().all().stream()
+                        .flatMap(it -> content.doubt(it).stream())
+                        .distinct()
+                        .forEach(questions::add);
+            }
         }
         return questions;
     }
@@ -126,7 +168,7 @@ final class AccountingSchema implements ImportSchema {
                 .anyMatch(it -> it != null && it.signum() < 0);
     }
 
-    private boolean hasDebits(MappedSheet sheet) {
+    boolean hasDebits(MappedSheet sheet) {
         return sheet.has(AccountingField.DEBIT.name())
                 || sheet.has(AccountingField.CREDIT.name())
                 || (sheet.has(AccountingField.AMOUNT.name())

@@ -9,6 +9,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hito.finance.ledger.Movement;
 import org.hito.finance.ledger.Spendings;
@@ -18,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the contribution or project to which a row of an imported accounting file refers, among those of the initiative. */
 record FundingSourceMatcher(List<Pledge> pledges, List<Project> projects) {
+
+    private static final int SHORTEST_MENTION = 13;
 
     record Project(UUID id, String name, String reference) {}
 
@@ -36,6 +39,23 @@ record FundingSourceMatcher(List<Pledge> pledges, List<Project> projects) {
             return (taxId != null
                             && (digits.equals(taxId.digits()) || digits.equals(taxId.digits() + taxId.checkDigit())))
                     || NameNormaliser.withoutLegalForm(written).equals(NameNormaliser.withoutLegalForm(contributor));
+        }
+
+        /** How much of the contributor's name a normalised text contains. Banks cut long names short. */
+        int mentionedLength(String words) {
+            String name = " " + NameNormaliser.withoutLegalForm(contributor) + " ";
+            String text = " " + words + " ";
+            if (taxId != null && text.contains(" " + taxId.digits())) {
+                return name.length();
+            }
+            return IntStream.rangeClosed(Math.min(name.length(), SHORTEST_MENTION), name.length())
+                    .takeWhile(it -> text.contains(name.substring(0, it)))
+                    .max()
+                    .orElse(0);
+        }
+
+        boolean isLabelled(List<String> cells) {
+            return cells.stream().map(NameNormaliser::of).anyMatch(NameNormaliser.of(purpose)::equals);
         }
 
         String label() {
@@ -57,7 +77,12 @@ record FundingSourceMatcher(List<Pledge> pledges, List<Project> projects) {
      * @param project null if the file has no such column
      * @param currencies those that the row may be in
      */
-    record Named(List<String> contributors, String purpose, @Nullable String project, Set<String> currencies) {}
+    record Named(
+            List<String> contributors,
+            String purpose,
+            @Nullable String project,
+            Set<String> currencies,
+            boolean cash) {}
 
     Set<String> currencies() {
         return Stream.concat(Stream.of(Spendings.CURRENCY), pledges.stream().map(Pledge::currency))
@@ -72,21 +97,17 @@ record FundingSourceMatcher(List<Pledge> pledges, List<Project> projects) {
     Source resolve(Movement.Kind kind, Named named, @Nullable Pledge fallback) {
         String written = named.project();
         Project project = written == null || written.isEmpty() ? null : project(written);
-        Source source;
         if (!named.contributors().isEmpty()) {
-            source = pledge(named, project).source();
-        } else if (project != null && kind == Movement.Kind.SPENT) {
-            source = new Source(null, project.id(), project.name(), Spendings.CURRENCY);
-        } else if (fallback != null && (project == null || project.equals(fallback.project()))) {
-            source = fallback.source();
-        } else {
-            throw new AccountingRowException(
-                    kind == Movement.Kind.SPENT ? "accounting.problem.no-source" : "accounting.problem.no-contributor");
+            return pledge(named, project).source();
         }
-        if (!named.currencies().contains(source.currency())) {
-            throw new AccountingRowException("accounting.problem.currency", source.label(), source.currency());
+        if (project != null && kind == Movement.Kind.SPENT) {
+            return new Source(null, project.id(), project.name(), Spendings.CURRENCY);
         }
-        return source;
+        if (fallback != null && (project == null || project.equals(fallback.project()))) {
+            return fallback.source();
+        }
+        throw new AccountingRowException(
+                kind == Movement.Kind.SPENT ? "accounting.problem.no-source" : "accounting.problem.no-contributor");
     }
 
     private Project project(String written) {
@@ -118,16 +139,17 @@ record FundingSourceMatcher(List<Pledge> pledges, List<Project> projects) {
                 .filter(it -> purpose.isEmpty() || contains(it.purpose(), purpose))
                 .toList();
         if (found.isEmpty()) {
-            throw new AccountingRowException("accounting.problem.no-pledge", contributor, list(all, Pledge::label));
+            throw new AccountingRowException(
+                    all, "accounting.problem.no-pledge", contributor, list(all, Pledge::label));
         }
         found = prefer(found, it -> NameNormaliser.of(it.purpose()).equals(NameNormaliser.of(purpose)));
         found = prefer(found, it -> named.currencies().contains(it.currency()));
-        found = prefer(found, Pledge::cash);
+        found = prefer(found, it -> it.cash() == named.cash());
         // An empty cell in a column of projects means the initiative's own operations.
         found = prefer(found, it -> named.project() != null && it.project() == null);
         if (found.size() > 1) {
             throw new AccountingRowException(
-                    "accounting.problem.ambiguous-pledge", contributor, list(found, Pledge::label));
+                    found, "accounting.problem.ambiguous-pledge", contributor, list(found, Pledge::label));
         }
         return found.get(0);
     }
@@ -139,7 +161,8 @@ record FundingSourceMatcher(List<Pledge> pledges, List<Project> projects) {
                 .filter(it -> !it.isEmpty())
                 .toList();
         if (matches.isEmpty()) {
-            throw new AccountingRowException("accounting.problem.unknown-contributor", String.join(" · ", texts));
+            throw new AccountingRowException(
+                    pledges, "accounting.problem.unknown-contributor", String.join(" · ", texts));
         }
         List<Pledge> common = new ArrayList<>(matches.get(0));
         matches.forEach(common::retainAll);

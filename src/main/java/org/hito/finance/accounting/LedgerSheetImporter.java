@@ -1,5 +1,6 @@
 package org.hito.finance.accounting;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.hito.annulment.batch.ImportItem;
@@ -32,15 +33,18 @@ public class LedgerSheetImporter {
 
     /** The columns and questions. The sources of the rows are found only when they are recorded. */
     public ImportSchema schema() {
-        return new AccountingSchema(texts, new FundingSourceMatcher(List.of(), List.of()));
+        return new AccountingSchema(texts, new FundingSourceMatcher(List.of(), List.of()), true);
     }
 
     /** Records the rows that the ledger lacks, with the ordinary commands. */
     @Transactional(propagation = Propagation.MANDATORY)
     public Result record(UUID initiative, MappedSheet sheet, ImportProgress.Task task) {
         AccountingFileReader file =
-                new AccountingFileReader(sheet, new AccountingSchema(texts, importer.sources(initiative)), texts);
+                new AccountingFileReader(sheet, new AccountingSchema(texts, importer.sources(initiative), true), texts);
         LedgerWriter.Written written = writer.write(initiative, file, () -> task.advance(1));
-        return new Result(written.rows(), file.remarks(), written.items());
+        List<Remark> remarks = new ArrayList<>(file.remarks());
+        file.sheet().checks().stream().filter(it -> !it.agrees()).forEach(it -> remarks.add(it.remark()));
+        written.annulledRemark().ifPresent(remarks::add);
+        return new Result(written.rows(), remarks, written.items());
     }
 }

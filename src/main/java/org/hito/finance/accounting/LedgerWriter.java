@@ -3,12 +3,19 @@ package org.hito.finance.accounting;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.hito.annulment.batch.ImportItem;
 import org.hito.finance.accounting.AccountingReport.LedgerSide;
 import org.hito.finance.accounting.AccountingReport.ReportedRow;
 import org.hito.finance.accounting.AccountingReport.RowOutcome;
+import org.hito.finance.ledger.EntryOrigins;
 import org.hito.finance.ledger.LedgerEntry;
+import org.hito.spreadsheet.mapping.Message;
+import org.hito.spreadsheet.mapping.Question;
+import org.hito.spreadsheet.mapping.Remark;
+import org.hito.spreadsheet.mapping.RowRanges;
 import org.springframework.context.MessageSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -21,19 +28,41 @@ class LedgerWriter {
      * @param rows in the order of the file
      * @param added the new rows, in the order in which they were recorded
      * @param items the new entries, receipts first
+     * @param annulled the rows whose entry was annulled
+     * @param doubts the open questions about rows that the ledger lacks
      */
-    record Written(List<ReportedRow> rows, List<ReportedRow> added, List<LedgerSide> missing, List<ImportItem> items) {}
+    record Written(
+            List<ReportedRow> rows,
+            List<ReportedRow> added,
+            List<LedgerSide> missing,
+            List<ImportItem> items,
+            List<Integer> annulled,
+            List<Question> doubts) {
+
+        Optional<Remark> annulledRemark() {
+            return Optional.of(annulled).filter(it -> !it.isEmpty()).map(it -> Remark.of(
+                            "ENTRY_ANNULLED", Message.of("accounting.warning.annulled", RowRanges.of(it)))
+                    .inRows(it.stream().sorted().toList()));
+        }
+    }
 
     private final RecordedEntries entries;
     private final AccountingRowRecorder recorder;
     private final JdbcClient jdbc;
     private final MessageSource texts;
+    private final EntryOrigins origins;
 
-    LedgerWriter(RecordedEntries entries, AccountingRowRecorder recorder, JdbcClient jdbc, MessageSource texts) {
+    LedgerWriter(
+            RecordedEntries entries,
+            AccountingRowRecorder recorder,
+            JdbcClient jdbc,
+            MessageSource texts,
+            EntryOrigins origins) {
         this.entries = entries;
         this.recorder = recorder;
         this.jdbc = jdbc;
         this.texts = texts;
+        this.origins = origins;
     }
 
     Written write(UUID initiative, AccountingFileReader file, Runnable onRow) {
@@ -42,34 +71,59 @@ class LedgerWriter {
                 .param(initiative.toString())
                 .query()
                 .listOfRows();
-        Reconciliation reconciliation = new Reconciliation(file.rows(), entries.of(initiative));
+        RecordedEntries.Ledger ledger = entries.of(initiative);
+        Reconciliation reconciliation = new Reconciliation(file.rows(), ledger.current(), ledger.annulled());
         List<ReportedRow> rows = new ArrayList<>();
         List<ImportItem> items = new ArrayList<>();
 
         for (AccountingRow row : reconciliation.newRows()) {
-            ReportedRow recorded =
-                    recorder.record(initiative, row, id -> items.add(ImportItem.created(LedgerEntry.TYPE, id)));
-            rows.add(recorded);
+            Question doubt = row.doubt();
+            rows.add(
+                    doubt != null
+                            ? ReportedRow.invalid(row.number(), doubt.text().in(texts))
+                            : recorder.record(initiative, row, id -> {
+                                origins.add(id, row.origin());
+                                items.add(ImportItem.created(LedgerEntry.TYPE, id));
+                            }));
             onRow.run();
         }
         List<ReportedRow> added =
                 rows.stream().filter(it -> it.outcome() == RowOutcome.NEW).toList();
-        reconciliation.matches().forEach((row, match) -> rows.add(matched(row, match)));
-        file.problems()
-                .forEach((row, problem) -> rows.add(
-                        new ReportedRow(row, RowOutcome.INVALID, null, null, List.of(), problem.in(texts), List.of())));
+        List<Integer> annulled = new ArrayList<>();
+        reconciliation.matches().forEach((row, match) -> {
+            if (ledger.annulled().contains(match.entry())) {
+                annulled.add(row.number());
+            } else {
+                rows.add(matched(row, match));
+            }
+        });
+        file.problems().forEach((row, problem) -> rows.add(ReportedRow.invalid(row, problem.in(texts))));
         rows.sort(Comparator.comparingInt(ReportedRow::row));
         return new Written(
                 rows,
                 added,
                 reconciliation.missing().stream().map(LedgerWriter::side).toList(),
-                items);
+                items,
+                annulled,
+                reconciliation.newRows().stream()
+                        .sorted(Comparator.comparingInt(AccountingRow::number))
+                        .flatMap(it -> Stream.ofNullable(it.doubt()))
+                        .distinct()
+                        .toList());
     }
 
     private static ReportedRow matched(AccountingRow row, Reconciliation.Match match) {
         RowOutcome outcome = match.differences().isEmpty() ? RowOutcome.RECORDED : RowOutcome.DIFFERENT;
         return new ReportedRow(
-                row.number(), outcome, row.values(), side(match.entry()), match.differences(), null, List.of());
+                row.number(),
+                outcome,
+                row.values(),
+                side(match.entry()),
+                match.differences(),
+                null,
+                List.of(),
+                row.origin().voucher(),
+                row.action());
     }
 
     private static LedgerSide side(Reconciliation.Recorded entry) {

@@ -19,6 +19,8 @@ import java.util.UUID;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.finance.ledger.EntryOrigins.Origin;
 import org.hito.finance.ledger.Movement;
 import org.hito.platform.NameNormaliser;
 
@@ -33,19 +35,20 @@ final class Reconciliation {
     private static final int NEAR_DAYS = 5;
 
     /**
-     * An entry that is not annulled.
+     * An entry of the ledger.
      *
      * @param earlier its values before each correction
      */
-    record Recorded(UUID id, EntryValues values, List<EntryValues> earlier) {}
+    record Recorded(UUID id, EntryValues values, List<EntryValues> earlier, Origin origin) {}
 
     /** @param differences empty if the row is already recorded */
     record Match(Recorded entry, List<AccountingField> differences) {}
 
     /** The values of a row or an entry, with their texts prepared for comparison. */
-    private record Facts(EntryValues values, String concept, Set<String> payee, String invoice) {
+    private record Facts(
+            EntryValues values, String concept, Set<String> payee, String invoice, Origin origin, String voucher) {
 
-        static Facts of(EntryValues it) {
+        static Facts of(EntryValues it, Origin origin) {
             return new Facts(
                     it,
                     NameNormaliser.of(it.concept()),
@@ -53,7 +56,25 @@ final class Reconciliation {
                             ? Set.of()
                             : Set.copyOf(List.of(
                                     NameNormaliser.withoutLegalForm(it.payee()).split(" "))),
-                    code(it.invoiceNumber()));
+                    code(it.invoiceNumber()),
+                    origin,
+                    code(origin.voucher()));
+        }
+
+        boolean sameLayout(Facts other) {
+            return origin.layout().equals(other.origin.layout());
+        }
+
+        /** A bank and the books number one payment differently, so vouchers are compared only within a layout or a series such as "CE". */
+        boolean otherVoucher(Facts other) {
+            return !voucher.isEmpty()
+                    && !other.voucher.isEmpty()
+                    && !voucher.equals(other.voucher)
+                    && (sameLayout(other) || (!series().isEmpty() && series().equals(other.series())));
+        }
+
+        private String series() {
+            return voucher.replaceFirst("\\d.*", "");
         }
 
         boolean payeeFits(Facts other) {
@@ -90,16 +111,18 @@ final class Reconciliation {
 
     private final Map<AccountingRow, Facts> open = new LinkedHashMap<>();
     private final Map<AccountingRow, Match> matches = new HashMap<>();
+    private final Set<AccountingRow> otherPayments = new HashSet<>();
     private final Set<UUID> taken = new HashSet<>();
     private final List<Recorded> entries;
     private final Set<Movement.Kind> kinds = new HashSet<>();
     private final NavigableSet<LocalDate> days = new TreeSet<>();
 
-    Reconciliation(List<AccountingRow> rows, List<Recorded> recorded) {
+    /** @param annulled the entries that were annulled singly */
+    Reconciliation(List<AccountingRow> rows, List<Recorded> recorded, List<Recorded> annulled) {
         rows.stream()
                 .sorted(Comparator.comparing(AccountingRow::values, EntryValues.ORDER))
                 .forEach(it -> {
-                    open.put(it, Facts.of(it.values()));
+                    open.put(it, Facts.of(it.values(), it.origin()));
                     kinds.add(it.values().kind());
                     days.add(it.values().day());
                 });
@@ -108,26 +131,48 @@ final class Reconciliation {
                         .thenComparing(Recorded::id))
                 .toList();
         List<Candidate> current = entries.stream()
-                .map(it -> new Candidate(it, Facts.of(it.values()), false))
+                .map(it -> new Candidate(it, Facts.of(it.values(), it.origin()), false))
                 .toList();
         List<Candidate> earlier = entries.stream()
-                .flatMap(entry -> entry.earlier().stream().map(it -> new Candidate(entry, Facts.of(it), true)))
+                .flatMap(entry ->
+                        entry.earlier().stream().map(it -> new Candidate(entry, Facts.of(it, entry.origin()), true)))
                 .toList();
 
         Function<Facts, Object> payment = it -> List.of(it.values.day(), it.values.amount());
         List<BiPredicate<Facts, Facts>> samePayment =
                 List.of(Facts::sameTexts, Facts::sameInvoice, Facts::resembles, Facts::fits);
+        // Another payment matches only the entry that its own row created, so that confirming twice records it once.
+        Function<Facts, Object> sameRow = it -> List.of(it.origin.rowHash(), payment.apply(it));
+        pair(earlier, sameRow, Facts::sameLayout);
+        pair(current, sameRow, Facts::sameLayout);
+        open.keySet().stream()
+                .filter(it -> it.decision() == RowDecision.OTHER_PAYMENT)
+                .forEach(otherPayments::add);
         for (BiPredicate<Facts, Facts> rule : samePayment) {
             pair(current, payment, rule);
             pair(earlier, payment, rule);
         }
+        pair(
+                annulled.stream()
+                        .flatMap(entry -> Stream.concat(Stream.of(entry.values()), entry.earlier().stream())
+                                .map(it -> new Candidate(entry, Facts.of(it, entry.origin()), false)))
+                        .toList(),
+                payment,
+                Facts::fits);
+        pair(
+                current,
+                Facts::voucher,
+                (row, entry) -> !row.voucher.isEmpty() && row.fits(entry) && covers(entry.values));
         // An earlier instalment of an invoice is outside the file's date range.
         pair(
                 current,
                 Facts::invoice,
                 (row, entry) -> row.sameInvoice(entry) && (covers(entry.values) || row.daysFrom(entry) <= NEAR_DAYS));
         pair(current, it -> it.values.day(), Facts::resembles);
-        pair(current, it -> it.values.amount(), (row, entry) -> row.fits(entry) && row.daysFrom(entry) <= NEAR_DAYS);
+        pair(
+                current,
+                it -> it.values.amount(),
+                (row, entry) -> !row.sameLayout(entry) && row.fits(entry) && row.daysFrom(entry) <= NEAR_DAYS);
     }
 
     /** The rows without an entry, in the order in which they are to be recorded. */
@@ -139,10 +184,10 @@ final class Reconciliation {
         return matches;
     }
 
-    /** The entries without a row, within the dates of the file and of the kinds that it contains. */
+    /** The entries without a row, within the dates of the file and of the kinds that it contains. Few files have rows for refunds. */
     List<Recorded> missing() {
         return entries.stream()
-                .filter(it -> !taken.contains(it.id()) && covers(it.values()))
+                .filter(it -> !taken.contains(it.id()) && it.values().amount().signum() > 0 && covers(it.values()))
                 .toList();
     }
 
@@ -172,7 +217,10 @@ final class Reconciliation {
         for (AccountingRow row : newRows()) {
             Facts facts = Objects.requireNonNull(open.get(row));
             groups.getOrDefault(group.apply(facts), List.of()).stream()
-                    .filter(it -> !taken.contains(it.entry().id()) && rule.test(facts, it.facts()))
+                    .filter(it -> !taken.contains(it.entry().id())
+                            && !otherPayments.contains(row)
+                            && !facts.otherVoucher(it.facts())
+                            && rule.test(facts, it.facts()))
                     .min(Comparator.comparingLong(it -> facts.daysFrom(it.facts())))
                     .ifPresent(it -> {
                         open.remove(row);

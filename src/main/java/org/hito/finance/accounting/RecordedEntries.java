@@ -4,9 +4,14 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.hito.annulment.Annulment;
 import org.hito.annulment.Annulments;
+import org.hito.annulment.batch.ImportBatches;
+import org.hito.finance.ledger.EntryOrigins;
 import org.hito.finance.ledger.LedgerEntries;
 import org.hito.finance.ledger.LedgerEntry;
 import org.hito.finance.ledger.LedgerFilter;
@@ -22,31 +27,49 @@ class RecordedEntries {
 
     private final LedgerEntries entries;
     private final Annulments annulments;
+    private final EntryOrigins origins;
+    private final ImportBatches batches;
 
-    RecordedEntries(LedgerEntries entries, Annulments annulments) {
+    RecordedEntries(LedgerEntries entries, Annulments annulments, EntryOrigins origins, ImportBatches batches) {
         this.entries = entries;
         this.annulments = annulments;
+        this.origins = origins;
+        this.batches = batches;
     }
 
-    List<Reconciliation.Recorded> of(UUID initiative) {
+    /** @param annulled the entries that were annulled singly, and not corrected or annulled with their import */
+    record Ledger(List<Reconciliation.Recorded> current, List<Reconciliation.Recorded> annulled) {}
+
+    Ledger of(UUID initiative) {
         Map<UUID, LedgerEntry> replaced = new HashMap<>();
-        for (LedgerEntry annulled : list(initiative, true)) {
+        List<LedgerEntry> annulled = new ArrayList<>();
+        for (LedgerEntry entry : list(initiative, true)) {
             annulments
-                    .find(LedgerEntry.TYPE, annulled.id())
+                    .find(LedgerEntry.TYPE, entry.id())
                     .map(Annulment::replacedBy)
-                    .ifPresent(it -> replaced.put(it, annulled));
+                    .ifPresentOrElse(it -> replaced.put(it, entry), () -> annulled.add(entry));
         }
-        // A file has no rows for refunds, so they would always be reported as missing.
-        return list(initiative, false).stream()
-                .filter(it -> !it.refund())
-                .map(entry -> {
-                    List<EntryValues> earlier = new ArrayList<>();
-                    for (LedgerEntry it = replaced.get(entry.id()); it != null; it = replaced.get(it.id())) {
-                        earlier.add(EntryValues.of(it));
-                    }
-                    return new Reconciliation.Recorded(entry.id(), EntryValues.of(entry), earlier);
-                })
-                .toList();
+        Set<UUID> undone =
+                batches.ofAnnulledImports(annulled.stream().map(LedgerEntry::id).toList());
+        annulled.removeIf(it -> undone.contains(it.id()));
+        List<LedgerEntry> current = list(initiative, false);
+        Map<UUID, EntryOrigins.Origin> imported = origins.of(Stream.concat(current.stream(), annulled.stream())
+                .map(LedgerEntry::id)
+                .toList());
+        Function<LedgerEntry, Reconciliation.Recorded> recorded = entry -> {
+            List<EntryValues> earlier = new ArrayList<>();
+            for (LedgerEntry it = replaced.get(entry.id()); it != null; it = replaced.get(it.id())) {
+                earlier.add(EntryValues.of(it));
+            }
+            return new Reconciliation.Recorded(
+                    entry.id(),
+                    EntryValues.of(entry),
+                    earlier,
+                    imported.getOrDefault(entry.id(), EntryOrigins.Origin.NONE));
+        };
+        return new Ledger(
+                current.stream().map(recorded).toList(),
+                annulled.stream().map(recorded).toList());
     }
 
     private List<LedgerEntry> list(UUID initiative, boolean annulled) {

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.annulment.Annulments;
 import org.hito.audit.AuditEntry;
+import org.hito.finance.ledger.EntryOrigins;
 import org.hito.finance.ledger.EntryTitles;
 import org.hito.finance.ledger.LedgerEntries;
 import org.hito.finance.ledger.LedgerEntry;
@@ -78,6 +79,7 @@ class EntryCorrections implements Correctable<LedgerEntry> {
     private final TeamAccess team;
     private final DirectorMoneyNotifier director;
     private final RefundCorrections refunds;
+    private final EntryOrigins origins;
 
     EntryCorrections(
             LedgerEntries entries,
@@ -96,7 +98,8 @@ class EntryCorrections implements Correctable<LedgerEntry> {
             ContributionAuditWriter auditLog,
             TeamAccess team,
             DirectorMoneyNotifier director,
-            RefundCorrections refunds) {
+            RefundCorrections refunds,
+            EntryOrigins origins) {
         this.entries = entries;
         this.titles = titles;
         this.form = form;
@@ -114,6 +117,7 @@ class EntryCorrections implements Correctable<LedgerEntry> {
         this.team = team;
         this.director = director;
         this.refunds = refunds;
+        this.origins = origins;
     }
 
     @Override
@@ -229,6 +233,7 @@ class EntryCorrections implements Correctable<LedgerEntry> {
         Movement next = movements.movement(entry.kind(), source, values.movement());
         changes.announce(entry.initiative(), grounds, entry.day(), next.day());
         annul(entry, contribution, grounds, next.id());
+        origins.copy(entry.id(), next.id());
         boolean doubtful = !Collections.disjoint(changed, DOUBTFUL);
         if (contribution == null) {
             Spending expense = Spending.of(source, next, values.purpose(), null);

@@ -10,6 +10,9 @@ import java.util.List;
  */
 public record ColumnChoice(String field, List<List<Integer>> candidates) {
 
+    /** The answer that lets the fields of the single columns decide. The page sends it once the question is answered. */
+    public static final String ASSIGNED = "ASSIGNED";
+
     /** @param columns counted from 0; with fewer than two there is no question */
     public static ColumnChoice between(String field, List<Integer> columns) {
         return new ColumnChoice(field, columns.stream().map(List::of).toList());

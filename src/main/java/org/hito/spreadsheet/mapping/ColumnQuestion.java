@@ -18,9 +18,6 @@ final class ColumnQuestion {
 
     static final String KEY = "columnFor.";
 
-    /** Says that the fields of the single columns decide. The page sends it once the question is answered. */
-    private static final String ASSIGNED = "ASSIGNED";
-
     private static final int EXAMPLES = 2;
     private static final int SAMPLE = 200;
 
@@ -55,7 +52,7 @@ final class ColumnQuestion {
             open = candidates.size() > 1
                     && answers.columns().isEmpty()
                     && columnsOfField(fields).equals(proposed);
-        } else if (!answer.equals(ASSIGNED)) {
+        } else if (!answer.equals(ColumnChoice.ASSIGNED)) {
             List<Integer> chosen = candidates.get(answer);
             if (chosen == null) {
                 throw Answers.invalid(key, answer, candidates.keySet().stream());

@@ -78,4 +78,9 @@ public interface ImportSchema {
     default Set<String> rememberedQuestions() {
         return Set.of();
     }
+
+    /** Whether an answer is given in the preview, and not with the columns. It stays when the columns are corrected. */
+    default boolean isPreviewAnswer(String key) {
+        return false;
+    }
 }

@@ -14,6 +14,8 @@ import java.util.stream.Stream;
 import org.hito.form.typed.DateOrder;
 import org.hito.form.typed.DecimalSign;
 import org.hito.form.typed.PeriodKind;
+import org.hito.platform.NameNormaliser;
+import org.hito.platform.Sha256;
 import org.hito.spreadsheet.table.Cell;
 import org.hito.spreadsheet.table.IgnoredPart;
 import org.hito.spreadsheet.table.NamedCurrency;
@@ -351,7 +353,17 @@ public final class MappedSheet {
     }
 
     private String key(String name, int column) {
-        return name + "." + keyPrefix + Sheet.letter(column);
+        return answerKey(name, Sheet.letter(column));
+    }
+
+    /** The key of an answer about a column or row of this sheet, such as {@code row.7}. */
+    public String answerKey(String name, String part) {
+        return name + "." + keyPrefix + part;
+    }
+
+    /** The SHA-256 of the headings, which is the same for all files of one layout. */
+    public String layout() {
+        return Sha256.hex(sheet.header().stream().map(NameNormaliser::of).collect(Collectors.joining("\n")));
     }
 
     private List<Cell> cells(List<Integer> columns) {

@@ -105,6 +105,10 @@ public final class Mapping {
         return answers;
     }
 
+    public Answers previewAnswers() {
+        return answers.only(schema::isPreviewAnswer);
+    }
+
     public boolean singleSheet() {
         return schema.targets().size() == 1;
     }
@@ -224,8 +228,9 @@ public final class Mapping {
 
     /** The keys of answers about a column or a sheet that does not exist. */
     private Set<String> unknownAnswers() {
-        Set<String> keys =
-                new TreeSet<>(answers.only(it -> it.contains(".")).values().keySet());
+        Set<String> keys = new TreeSet<>(answers.only(it -> it.contains(".") && !schema.isPreviewAnswer(it))
+                .values()
+                .keySet());
         choices.forEach(it -> keys.remove(it.key()));
         for (MappedSheet mapped : sheets) {
             mapped.answerKeys().forEach(keys::remove);

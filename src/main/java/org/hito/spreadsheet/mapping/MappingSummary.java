@@ -30,7 +30,7 @@ public record MappingSummary(List<SheetSummary> sheets, List<Remark> remarks) {
                 .sorted(Comparator.comparing(it -> sheet.columns(it.key()).get(0)))
                 .map(it -> new Entry(Message.text(sheet.span(sheet.columns(it.key()))), it.label()));
         Stream<Entry> answers = questions.stream()
-                .flatMap(question -> question.chosen().map(it -> new Entry(question.text(), it.label())).stream());
+                .flatMap(question -> question.allChosen().stream().map(it -> new Entry(question.text(), it.label())));
         return Stream.concat(columns, answers).toList();
     }
 

@@ -3,6 +3,7 @@ package org.hito.spreadsheet.mapping;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +15,27 @@ import org.jspecify.annotations.Nullable;
  * @param assumption the answer that the API assumes if none is given; null if there is none
  */
 public record Question(
-        String key, Message text, List<Option> options, @Nullable String answer, @Nullable Remark assumption) {
+        String key,
+        Message text,
+        List<Option> options,
+        @Nullable String answer,
+        @Nullable Remark assumption,
+        Choice choice) {
+
+    /** Separates the values of an answer with several. */
+    public static final String SEPARATOR = "|";
+
+    public enum Choice {
+        ONE,
+        SEVERAL,
+        /** Several options, or no answer at all. */
+        OPTIONAL
+    }
+
+    public Question(
+            String key, Message text, List<Option> options, @Nullable String answer, @Nullable Remark assumption) {
+        this(key, text, options, answer, assumption, Choice.ONE);
+    }
 
     public record Option(String value, Message label) {
 
@@ -33,13 +54,22 @@ public record Question(
                 .min(Comparator.comparing(it -> !it.value().equals(answer)));
     }
 
+    /** The chosen options of any kind of question. */
+    public List<Option> allChosen() {
+        if (choice == Choice.ONE || answer == null) {
+            return chosen().stream().toList();
+        }
+        List<String> values = List.of(tight(answer).split(Pattern.quote(SEPARATOR)));
+        return options.stream().filter(it -> values.contains(tight(it.value()))).toList();
+    }
+
     /** The API splits its parameter at commas, which drops the spaces around them. */
     private static String tight(String value) {
         return value.replace(", ", ",").replace(" ,", ",");
     }
 
     public boolean open() {
-        return chosen().isEmpty();
+        return choice != Choice.OPTIONAL && allChosen().isEmpty();
     }
 
     /** Whether the answer says how all values of a column are written, and not what to import. */

@@ -84,11 +84,14 @@ public class Imports {
             if (proposed.singleSheet() && proposed.sheetNames().size() <= 1) {
                 proposed.sheet().sheet().mustHaveLines();
             }
-            Optional<Answers> remembered = layouts.find(importer, proposed);
+            Optional<Answers> remembered = importer instanceof RememberingImporter own
+                    ? own.recall(Objects.requireNonNull(scope), proposed)
+                    : layouts.find(importer, proposed);
             Mapping mapping = remembered.map(proposed::with).orElse(proposed);
             boolean understood = mapping.settled()
                     && (remembered.isPresent()
-                            ? sameNumberColumns(proposed.sheet(), mapping.sheet())
+                            ? importer instanceof RememberingImporter
+                                    || sameNumberColumns(proposed.sheet(), mapping.sheet())
                             : mapping.sheets().stream()
                                     .allMatch(it -> it.unusedColumns().isEmpty()));
             Upload upload = new Upload(UUID.randomUUID(), scope, files, mapping);
@@ -123,12 +126,19 @@ public class Imports {
         }
     }
 
+    /** Like {@link #open}, with further answers beside the stored ones. */
+    public Upload openWith(Importer importer, UUID id, Answers more) {
+        return open(importer, id, store.get(importer, id).answers().with(more));
+    }
+
     /** Stores the answers of a settled upload, remembers its columns and returns the path of its preview. */
     public String preview(Importer importer, Upload upload) {
         try (ImportProgress.Task task = progress.begin(upload.fileName())) {
             return inTransaction(() -> {
                 store.update(upload);
-                layouts.remember(importer, upload.mapping());
+                if (!(importer instanceof RememberingImporter)) {
+                    layouts.remember(importer, upload.mapping());
+                }
                 return importer.preview(upload, task);
             });
         }

@@ -2,10 +2,7 @@ package org.hito.spreadsheet.upload;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.NameNormaliser;
-import org.hito.platform.Sha256;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.Mapping;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -62,8 +59,6 @@ class RememberedLayouts {
         if (!mapping.singleSheet() || mapping.sheet().sheet().headingRow() == 0) {
             return Optional.empty();
         }
-        return Optional.of(Sha256.hex(mapping.sheet().sheet().header().stream()
-                .map(NameNormaliser::of)
-                .collect(Collectors.joining("\n"))));
+        return Optional.of(mapping.sheet().layout());
     }
 }

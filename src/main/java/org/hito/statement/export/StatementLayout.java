@@ -6,6 +6,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.audit.record.KnownDifferences;
+import org.hito.finance.ledger.AccountComparisons;
+import org.hito.finance.statement.StatementAccount;
 import org.hito.finance.statement.StatementScope;
 import org.hito.identity.People;
 import org.hito.platform.CommunityCalendar;
@@ -47,6 +49,7 @@ public class StatementLayout {
     private final KnownDifferences differences;
     private final People people;
     private final TaxIdSetting taxId;
+    private final AccountComparisons comparisons;
 
     StatementLayout(
             StatementText text,
@@ -54,13 +57,15 @@ public class StatementLayout {
             CommunityCalendar calendar,
             KnownDifferences differences,
             TaxIdSetting taxId,
-            People people) {
+            People people,
+            AccountComparisons comparisons) {
         this.text = text;
         this.community = community;
         this.calendar = calendar;
         this.differences = differences;
         this.taxId = taxId;
         this.people = people;
+        this.comparisons = comparisons;
     }
 
     public Content of(FunderStatement statement, StatementScope scope) {
@@ -81,6 +86,13 @@ public class StatementLayout {
             facts.put(text.get("statement.serial"), String.valueOf(statement.number()));
             facts.put(text.get("statement.responsible"), people.current().displayName());
         }
+        comparisons
+                .ofContributions(
+                        statement.coveredInitiatives(),
+                        statement.contributions().stream()
+                                .map(StatementAccount::id)
+                                .toList())
+                .ifPresent(it -> facts.put(text.get("statement.compared"), it));
         StatementSections sections = new StatementSections(statement, text);
         return new Content(
                 text.get("statement.of", funder.name()),

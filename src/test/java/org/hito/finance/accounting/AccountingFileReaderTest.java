@@ -2,22 +2,16 @@ package org.hito.finance.accounting;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.hito.finance.accounting.AccountingFiles.SOURCES;
+import static org.hito.finance.accounting.AccountingFiles.read;
 
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.stream.Stream;
-import org.hito.platform.TaxId;
 import org.hito.platform.TooLarge;
-import org.hito.spreadsheet.file.SheetReader;
-import org.hito.spreadsheet.mapping.Answers;
-import org.hito.spreadsheet.mapping.Mapping;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.springframework.context.MessageSource;
-import org.springframework.context.support.ResourceBundleMessageSource;
 
 /**
  * Tests parsing accounting spreadsheets in various layouts, and finding the contribution or project that each row
@@ -25,16 +19,6 @@ import org.springframework.context.support.ResourceBundleMessageSource;
  */
 class AccountingFileReaderTest {
 
-    private static final MessageSource TEXTS = texts();
-    private static final FundingSourceMatcher.Project BRAND =
-            new FundingSourceMatcher.Project(UUID.randomUUID(), "Marca", "PR-2026-001");
-    private static final FundingSourceMatcher SOURCES = new FundingSourceMatcher(
-            List.of(
-                    pledge("Alcaldía", "890905211", "Estudios", null, "COP"),
-                    pledge("Telares S.A.S.", "900123456", "Ferias", null, "COP"),
-                    pledge("Telares S.A.S.", "900123456", "Diseño de marca", BRAND, "COP"),
-                    pledge("BID", "800100200", "Misiones", null, "USD")),
-            List.of(BRAND));
     private static final String RECEIPT = "RECEIVED 2026-03-13 1500000 Alcaldía · Estudios";
     private static final String EXPENSE = "SPENT 2026-03-20 250000.5 Alcaldía · Estudios";
 
@@ -106,7 +90,7 @@ class AccountingFileReaderTest {
             Gasto;5;Nadie;;;                  | unknown-contributor
             Gasto;5;;;Otro;                   | unknown-project
             Gasto;5;Alcaldía;;Marca;          | no-pledge
-            Ingreso;-5;Alcaldía;;;            | reversal
+            Ingreso;-5;Alcaldía;;;            | RECEIVED 2026-03-13 -5 Alcaldía · Estudios
             Traslado;5;Alcaldía;;;            | unknown-type
             Gasto;0;Alcaldía;;;               | no-amount
             """)
@@ -140,34 +124,5 @@ class AccountingFileReaderTest {
                                 .formatted(it.kind(), it.day(), it.amount().toPlainString(), it.source())),
                         file.problems().values().stream().map(it -> it.key().replace("accounting.problem.", "")))
                 .toList();
-    }
-
-    private static AccountingFileReader read(String text) {
-        return read(text, Map.of());
-    }
-
-    private static AccountingFileReader read(String text, Map<String, String> answers) {
-        Mapping mapping = Mapping.of(
-                new AccountingSchema(TEXTS, SOURCES), List.of(new SheetReader().paste(text)), new Answers(answers));
-        mapping.requireValid(TEXTS);
-        return new AccountingFileReader(mapping.sheet(), (AccountingSchema) mapping.schema(), TEXTS);
-    }
-
-    private static FundingSourceMatcher.Pledge pledge(
-            String name,
-            String taxId,
-            String purpose,
-            FundingSourceMatcher.@Nullable Project project,
-            String currency) {
-        return new FundingSourceMatcher.Pledge(
-                UUID.randomUUID(), name, new TaxId(taxId), purpose, project, currency, true);
-    }
-
-    private static MessageSource texts() {
-        ResourceBundleMessageSource texts = new ResourceBundleMessageSource();
-        texts.setBasenames("i18n/finance", "i18n/spreadsheet");
-        texts.setDefaultEncoding("UTF-8");
-        texts.setFallbackToSystemLocale(false);
-        return texts;
     }
 }

@@ -88,7 +88,9 @@ class AccountingImportTest {
                 + row(10, "Gasto;40;Taller;Imprenta;")
                 + row(10, "Gasto;mucho;Taller;;"));
 
-        assertThat(outcomes(preview)).containsExactly("DIFFERENT", "NEW", "DIFFERENT", "RECORDED", "INVALID");
+        assertThat(outcomes(preview)).containsExactly("DIFFERENT", "DIFFERENT", "RECORDED", "INVALID");
+        assertThat(preview.at("/leftOut/0/code").asString()).isEqualTo("ANNULLED");
+        assertThat(preview.path("totals").findValuesAsString("spent")).containsExactly("0", "40", "23", "0", "0", "20");
         assertThat(preview.at("/rows/0/differences").toString()).isEqualTo("[\"DAY\",\"AMOUNT\"]");
         assertThat(preview.path("missing").findValuesAsString("id")).containsExactly(missing);
         assertThat(money.page(imports + "/" + preview.path("id").asString()))
@@ -173,6 +175,85 @@ class AccountingImportTest {
     }
 
     @Test
+    void theSecondMonthTakesOneUploadUntilItsImportIsAnnulled() throws Exception {
+        String first = "Fecha;Descripción;Valor\n" + money.today.minusDays(2) + ";Intereses;4\n";
+        String second = "Fecha;Descripción;Valor\n" + money.today.minusDays(1) + ";Intereses;4\n";
+        String batch = confirm(200, answered(first, "answer=amounts:SIGNED&answer=contribution:" + pledge))
+                .path("import")
+                .asString();
+
+        assertThat(outcomes(answered(second, ""))).containsExactly("INVALID");
+        assertThat(outcomes(answered(second, "remember=true"))).containsExactly("NEW");
+        assertThat(money.page(redirect(multipart(imports).file(file(second)))))
+                .contains("Hito recordó", "Registrar las filas nuevas (1)");
+
+        money.annul(200, "import", batch);
+
+        assertThat(redirect(multipart(imports).file(file(second)))).startsWith("/imports/columns/");
+        assertThat(outcomes(answered(first, "answer=amounts:SIGNED&answer=contribution:" + pledge)))
+                .containsExactly("NEW");
+    }
+
+    @Test
+    void anotherPaymentIsRecordedOnceHoweverOftenItIsConfirmed() throws Exception {
+        money.receive(pledge, 70, "day", money.today.minusDays(2));
+        JsonNode preview = upload(row(0, "Ingreso;70;Giro;;") + row(0, "Ingreso;mucho;Otro;;"));
+        assertThat(outcomes(preview)).containsExactly("DIFFERENT", "INVALID");
+
+        String page = redirect(MockMvcRequestBuilders.post(
+                        "/imports/columns/" + preview.path("id").asString())
+                .param("_add", "")
+                .param("row.2", "OTHER_PAYMENT")
+                .param("total.received", "75"));
+        assertThat(money.page(page)).contains("La diferencia es de 5");
+        redirect(MockMvcRequestBuilders.post(page + "/confirm"));
+        redirect(MockMvcRequestBuilders.post(page + "/confirm"));
+
+        assertThat(entries()).isEqualTo(2);
+    }
+
+    @Test
+    void aVoucherTellsPaymentsApartAndTheLedgerSaysWhatWasCompared() {
+        String file = "Fecha;Comprobante;Aportante;Ingreso\n" + money.today + ";RC-7;" + contributor() + ";70\n";
+        String ledger = imports.replace("/imports", "");
+        confirm(200, answered(file, ""));
+        assertThat(money.page(ledger)).contains("Se comparó con la contabilidad hasta", "no ha cambiado");
+        assertThat(outcomes(answered(file.replace("RC-7", "RC-8"), ""))).containsExactly("NEW");
+
+        String entry = money.get("/api" + ledger).at("/items/0/id").asString();
+        String corrected =
+                money.correct(200, "movement", entry, "amount", 71).path("id").asString();
+
+        assertThat(money.page("/movements/" + corrected)).contains("RC-7");
+        assertThat(money.page("/actors/"
+                        + money.contribution(pledge).at("/organisation/id").asString() + "/statement"))
+                .contains("Después cambiaron movimientos");
+    }
+
+    @Test
+    void hitosOwnExportAddsNothingAndProvesNothing() {
+        money.receive(pledge, 700);
+        List.of(10, 20, 30).forEach(it -> money.spend(pledge, it));
+        money.post(
+                200,
+                "/api/contributions/" + pledge + "/refunds",
+                Map.of("amount", 5, "day", money.today, "grounds", "Sobró"));
+        String ledger = imports.replace("/imports", "");
+
+        UUID director = money.stage.director();
+        byte[] export = Answer.bytes(
+                money.api.mvc(),
+                200,
+                MockMvcRequestBuilders.get(ledger + "?export=xlsx")
+                        .with(money.api.as().visitor(director)));
+        JsonNode preview = send(201, director, new MockMultipartFile("file", "movimientos.xlsx", null, export), "");
+        confirm(200, preview);
+
+        assertThat(outcomes(preview)).hasSize(5).containsOnly("RECORDED");
+        assertThat(money.page(ledger)).doesNotContain("Se comparó");
+    }
+
+    @Test
     void theTemplateCanBeFilledIn() {
         String headings = money.page(imports + "/template.csv");
         String text = headings + money.today + ",Ingreso,5," + contributor() + ",,,Giro,,,,,\n";
@@ -213,13 +294,21 @@ class AccountingImportTest {
         return send(status, user, HEADINGS + rows);
     }
 
+    private JsonNode answered(String text, String query) {
+        return send(201, money.stage.director(), file(text), query);
+    }
+
     private JsonNode send(int status, UUID user, String text) {
+        return send(status, user, file(text), "");
+    }
+
+    private JsonNode send(int status, UUID user, MockMultipartFile file, String query) {
         return JsonMapper.shared()
                 .readTree(Answer.of(
                         money.api.mvc(),
                         status,
-                        multipart("/api" + imports)
-                                .file(file(text))
+                        multipart("/api" + imports + "?" + query)
+                                .file(file)
                                 .with(money.api.as().person(user))));
     }
 

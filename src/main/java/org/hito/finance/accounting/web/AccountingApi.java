@@ -2,6 +2,7 @@ package org.hito.finance.accounting.web;
 
 import io.swagger.v3.oas.annotations.Hidden;
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.Parameter;
 import java.net.URI;
 import org.hito.command.NotACommand;
 import org.hito.finance.accounting.AccountingImporter;
@@ -46,10 +47,15 @@ class AccountingApi {
             summary = "Upload an accounting file and compare it with the receipts and expenses of an initiative",
             description = "Nothing is recorded yet. The upload replaces your previous file for this initiative.")
     ResponseEntity<AccountingReport> upload(
-            @PathVariable String id, @RequestParam MultipartFile file, @ParameterObject ImportOptions options) {
-        Upload upload = importer.store(Ids.ofInitiative(id), UploadedFile.of(file), options.toAnswers());
+            @PathVariable String id,
+            @RequestParam MultipartFile file,
+            @ParameterObject ImportOptions options,
+            @Parameter(description = "Whether to apply the answers of earlier imports of this layout")
+                    @RequestParam(defaultValue = "false")
+                    boolean remember) {
+        Upload upload = importer.store(Ids.ofInitiative(id), UploadedFile.of(file), options.toAnswers(), remember);
         return ResponseEntity.created(URI.create("/api" + importer.previewPath(upload)))
-                .body(imports.preview(upload));
+                .body(imports.preview(upload).report());
     }
 
     /** Rejects a request without a file, after the permission check. */
@@ -65,6 +71,6 @@ class AccountingApi {
     @TodayOnly
     @Operation(summary = "Compare your uploaded accounting file with the current receipts and expenses")
     AccountingReport preview(@PathVariable String id, @PathVariable String upload) {
-        return imports.preview(importer.open(id, upload));
+        return imports.preview(importer.open(id, upload)).report();
     }
 }

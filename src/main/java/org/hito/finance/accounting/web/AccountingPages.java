@@ -3,17 +3,15 @@ package org.hito.finance.accounting.web;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.hito.command.NotACommand;
 import org.hito.finance.accounting.AccountingImporter;
 import org.hito.finance.accounting.AccountingImports;
+import org.hito.finance.accounting.AccountingPreview;
 import org.hito.finance.accounting.AccountingReport;
 import org.hito.finance.accounting.AccountingReport.ReportedRow;
 import org.hito.finance.accounting.AccountingReport.RowOutcome;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeFrames;
-import org.hito.platform.ApiWarning;
 import org.hito.platform.Ids;
 import org.hito.platform.past.TodayOnly;
 import org.hito.spreadsheet.mapping.MappingSummary;
@@ -75,21 +73,16 @@ class AccountingPages {
         if (!opened.mapping().settled()) {
             return "redirect:" + Upload.columnsPath(opened.id());
         }
-        AccountingReport report = imports.preview(opened);
+        AccountingPreview preview = imports.preview(opened);
+        AccountingReport report = preview.report();
         List<ReportedRow> added = report.with(RowOutcome.NEW);
-        Set<String> doubts = added.stream()
-                .flatMap(it -> it.doubts().stream())
-                .map(ApiWarning::code)
-                .collect(Collectors.toSet());
+
         model.addAttribute("shown", frames.of(importer.authorised(Ids.ofInitiative(id))));
         model.addAttribute("place", importer.previewPath(opened));
         model.addAttribute("report", report);
         model.addAttribute("summary", MappingSummary.of(opened.mapping()));
-        model.addAttribute(
-                "warnings",
-                report.warnings().stream()
-                        .filter(it -> !doubts.contains(it.code()))
-                        .toList());
+        model.addAttribute("preview", preview);
+        model.addAttribute("invalid", report.with(RowOutcome.INVALID));
         model.addAttribute(
                 "problems",
                 ProblemGroup.of(report.with(RowOutcome.INVALID).stream()

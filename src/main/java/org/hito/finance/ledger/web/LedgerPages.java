@@ -4,6 +4,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.annulment.Annulments;
 import org.hito.document.Documents;
+import org.hito.finance.ledger.AccountComparisons;
 import org.hito.finance.ledger.EntryTitles;
 import org.hito.finance.ledger.LedgerEntries;
 import org.hito.finance.ledger.LedgerEntry;
@@ -39,6 +40,7 @@ class LedgerPages {
     private final Documents documents;
     private final People people;
     private final Lists lists;
+    private final AccountComparisons comparisons;
 
     LedgerPages(
             LedgerEntries entries,
@@ -49,7 +51,8 @@ class LedgerPages {
             TeamAccess team,
             Documents documents,
             People people,
-            Lists lists) {
+            Lists lists,
+            AccountComparisons comparisons) {
         this.entries = entries;
         this.titles = titles;
         this.annulments = annulments;
@@ -59,6 +62,7 @@ class LedgerPages {
         this.documents = documents;
         this.people = people;
         this.lists = lists;
+        this.comparisons = comparisons;
     }
 
     @GetMapping("/initiatives/{id}/movements")
@@ -67,6 +71,7 @@ class LedgerPages {
         model.addAttribute("initiative", frames.of(initiative));
         boolean mayRecord = team.memberPermission(initiative).isGranted();
         model.addAttribute("mayRecord", mayRecord);
+        model.addAttribute("compared", comparisons.ofLedger(initiative.id()).orElse(null));
         return show(initiative.id(), filter, mayRecord, model);
     }
 

@@ -22,6 +22,7 @@ import org.hito.spreadsheet.upload.UploadStore;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
+import org.springframework.util.MultiValueMap;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -43,7 +44,20 @@ class ImportColumnPages {
         this.store = store;
     }
 
-    record SheetView(MappedSheet mapped, List<Question> questions, List<ColumnGroup> groups) {}
+    public record SheetView(MappedSheet mapped, List<Question> questions, List<ColumnGroup> groups) {
+
+        public List<Question> asked() {
+            return questions.stream()
+                    .filter(it -> it.choice() != Question.Choice.OPTIONAL)
+                    .toList();
+        }
+
+        public List<Question> offered() {
+            return questions.stream()
+                    .filter(it -> it.choice() == Question.Choice.OPTIONAL)
+                    .toList();
+        }
+    }
 
     /** A choice of sheets in the query starts again, because the stored answers describe other columns. */
     @TodayOnly
@@ -60,12 +74,19 @@ class ImportColumnPages {
     @PostMapping("/columns/{id}")
     String answer(
             @PathVariable String id,
-            @RequestParam Map<String, String> form,
+            @RequestParam MultiValueMap<String, String> form,
             Model model,
             HttpServletResponse response) {
         UUID uploadId = Ids.of(id);
         Importer importer = importerOf(uploadId);
-        Upload upload = imports.open(importer, uploadId, new Answers(form).only(key -> !key.startsWith("_")));
+        Answers answers = new Answers(form.entrySet().stream()
+                        .collect(Collectors.toMap(
+                                Map.Entry::getKey, it -> String.join(Question.SEPARATOR, it.getValue()))))
+                .only(key -> !key.startsWith("_"));
+        // A preview sends only the answers that it asks for.
+        Upload upload = form.containsKey("_add")
+                ? imports.openWith(importer, uploadId, answers)
+                : imports.open(importer, uploadId, answers);
         if (!upload.mapping().settled()) {
             response.setStatus(HttpStatus.UNPROCESSABLE_CONTENT.value());
             return show(importer, upload, true, model);

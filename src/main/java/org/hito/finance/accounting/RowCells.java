@@ -1,0 +1,222 @@
+package org.hito.finance.accounting;
+
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.hito.finance.ledger.Movement;
+import org.hito.finance.ledger.Spendings;
+import org.hito.form.typed.DateOrder;
+import org.hito.form.typed.DateRange;
+import org.hito.platform.NameNormaliser;
+import org.hito.platform.web.Csv;
+import org.hito.spreadsheet.mapping.Answers;
+import org.hito.spreadsheet.mapping.MappedSheet;
+import org.hito.spreadsheet.mapping.Message;
+import org.hito.spreadsheet.table.Cell;
+import org.hito.spreadsheet.table.NamedCurrency;
+import org.hito.spreadsheet.table.Sheet;
+import org.hito.spreadsheet.value.DateColumn;
+import org.hito.spreadsheet.value.NoValue;
+import org.hito.spreadsheet.value.NumberColumn;
+import org.hito.spreadsheet.value.Reading;
+import org.hito.spreadsheet.value.ValueError;
+import org.hito.spreadsheet.value.YesNo;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the date, the amount and the side of a row of an accounting file. An unreadable one gives an {@link AccountingRowException}. */
+final class RowCells {
+
+    /** @param currencies those that the cell may be in */
+    record Amount(AccountingField field, BigDecimal value, Set<String> currencies) {}
+
+    private final MappedSheet sheet;
+    private final AccountingSchema schema;
+    private final FileTitles titles;
+    private final boolean signed;
+    private final NavigableMap<Integer, String> thirdParties = new TreeMap<>();
+
+    RowCells(MappedSheet sheet, AccountingSchema schema) {
+        this.sheet = sheet;
+        this.schema = schema;
+        this.titles = new FileTitles(sheet.sheet());
+        String answer = sheet.answers().get(AccountingSchema.AMOUNTS);
+        this.signed = answer == null ? AccountingSchema.hasNegatives(sheet) : answer.equals(AccountingSchema.SIGNED);
+        sheet.sheet().lines().forEach(it -> thirdParties.put(it.number(), text(it, AccountingField.THIRD_PARTY)));
+        thirdParties.values().removeIf(String::isEmpty);
+    }
+
+    MappedSheet sheet() {
+        return sheet;
+    }
+
+    FileTitles titles() {
+        return titles;
+    }
+
+    Reading<DateRange> date(Sheet.Line line) {
+        DateColumn dates = sheet.dates(AccountingField.DAY.name());
+        Cell cell = sheet.cell(line, AccountingField.DAY.name());
+        return dates.read(titles.withYear(
+                        cell.text(),
+                        Objects.requireNonNullElse(
+                                sheet.answers().get(Answers.DATE_ORDER, DateOrder.class), DateOrder.DMY))
+                .map(Cell::of)
+                .orElse(cell));
+    }
+
+    LocalDate day(Sheet.Line line) {
+        DateRange range = value(date(line), text(line, AccountingField.DAY));
+        if (range == null || !range.first().equals(range.last())) {
+            throw new AccountingRowException("accounting.problem.no-day");
+        }
+        return range.first();
+    }
+
+    /** In whatever currency the cell is. Null if it is blank or no number. */
+    @Nullable
+    BigDecimal number(Cell cell, AccountingField field) {
+        NumberColumn numbers = sheet.numbers(field.name());
+        return numbers.read(
+                        cell,
+                        Objects.requireNonNullElse(numbers.currency(cell), NamedCurrency.COP)
+                                .name())
+                .value();
+    }
+
+    @Nullable
+    BigDecimal number(Sheet.Line line, AccountingField field) {
+        return has(field) ? number(sheet.cell(line, field.name()), field) : null;
+    }
+
+    /** The currency that the row or the titles name, or else pesos. */
+    String currency(Sheet.Line line) {
+        String stated = text(line, AccountingField.CURRENCY);
+        return stated.matches("[A-Z]{3}")
+                ? stated
+                : Optional.ofNullable(NamedCurrency.in(stated))
+                        .or(() -> AccountingField.AMOUNTS.stream()
+                                .filter(this::has)
+                                .flatMap(it -> Stream.ofNullable(
+                                        sheet.numbers(it.name()).currency(sheet.cell(line, it.name()))))
+                                .findFirst())
+                        .or(() -> Optional.ofNullable(titles.currency()))
+                        .orElse(NamedCurrency.COP)
+                        .name();
+    }
+
+    /** Where a question is still open, a debit counts as a receipt and anything else as an expense. */
+    boolean isExpense(Sheet.Line line, AccountingField field, BigDecimal value) {
+        try {
+            return kind(line, field, value) == Movement.Kind.SPENT;
+        } catch (AccountingRowException reportedWithItsRow) {
+            return field != AccountingField.DEBIT && (field != AccountingField.AMOUNT || side(line) != EntrySide.DEBIT);
+        }
+    }
+
+    @Nullable
+    EntrySide side(Sheet.Line line) {
+        return schema.side(text(line, AccountingField.TYPE));
+    }
+
+    /** A report that is grouped by third party names each only in its first row, and in its total. */
+    String thirdParty(Sheet.Line line) {
+        Map.Entry<Integer, String> above = thirdParties.floorEntry(line.number());
+        Map.Entry<Integer, String> below = thirdParties.higherEntry(line.number());
+        return above != null && below != null && below.getValue().equalsIgnoreCase("Total " + above.getValue())
+                ? above.getValue()
+                : text(line, AccountingField.THIRD_PARTY);
+    }
+
+    boolean saysYes(Sheet.Line line, AccountingField field) {
+        return Boolean.TRUE.equals(YesNo.read(sheet.cell(line, field.name())).value());
+    }
+
+    /** The one amount of the row that is not zero. */
+    Amount amount(Sheet.Line line) {
+        List<Amount> amounts = AccountingField.AMOUNTS.stream()
+                .filter(this::has)
+                .flatMap(it -> Stream.ofNullable(amount(line, it)))
+                .toList();
+        if (amounts.size() != 1) {
+            throw new AccountingRowException(
+                    amounts.isEmpty() ? "accounting.problem.no-amount" : "accounting.problem.two-amounts");
+        }
+        return amounts.get(0);
+    }
+
+    private @Nullable Amount amount(Sheet.Line line, AccountingField field) {
+        Cell cell = sheet.cell(line, field.name());
+        NumberColumn numbers = sheet.numbers(field.name());
+        Set<String> currencies = schema.sources().currencies();
+        currencies.removeIf(it -> numbers.read(cell, it).error() != null);
+        BigDecimal value =
+                value(numbers.read(cell, currencies.stream().findFirst().orElse(Spendings.CURRENCY)), cell.text());
+        String stated = NameNormaliser.of(text(line, AccountingField.CURRENCY));
+        if (!stated.isEmpty()) {
+            currencies.removeIf(
+                    it -> numbers.read(Cell.of("1 " + stated), it).error() != null && !stated.equalsIgnoreCase(it));
+        }
+        return value == null || value.signum() == 0 ? null : new Amount(field, value, currencies);
+    }
+
+    Movement.Kind kind(Sheet.Line line, AccountingField field, BigDecimal value) {
+        if (field != AccountingField.AMOUNT) {
+            return kind(EntrySide.valueOf(field.name()));
+        }
+        if (has(AccountingField.TYPE)) {
+            String written = text(line, AccountingField.TYPE);
+            EntrySide side = schema.side(written);
+            if (side == null) {
+                throw new AccountingRowException("accounting.problem.unknown-type", written);
+            }
+            return kind(side);
+        }
+        if (signed) {
+            return value.signum() < 0 ? Movement.Kind.SPENT : Movement.Kind.RECEIVED;
+        }
+        return answered(AccountingSchema.AMOUNTS);
+    }
+
+    private Movement.Kind kind(EntrySide side) {
+        return switch (side) {
+            case INCOME -> Movement.Kind.RECEIVED;
+            case EXPENSE -> Movement.Kind.SPENT;
+            case DEBIT -> answered(AccountingSchema.DEBIT);
+            case CREDIT ->
+                answered(AccountingSchema.DEBIT) == Movement.Kind.SPENT ? Movement.Kind.RECEIVED : Movement.Kind.SPENT;
+        };
+    }
+
+    private Movement.Kind answered(String question) {
+        Movement.Kind kind = sheet.answers().get(question, Movement.Kind.class);
+        if (kind == null) {
+            throw new AccountingRowException(
+                    "accounting.problem.open-question", Message.of("accounting.question." + question));
+        }
+        return kind;
+    }
+
+    private static <T> @Nullable T value(Reading<T> reading, String written) {
+        ValueError error = reading.error();
+        if (error != null) {
+            throw new AccountingRowException(error.key(), written);
+        }
+        return reading.value();
+    }
+
+    boolean has(AccountingField field) {
+        return sheet.has(field.name());
+    }
+
+    String text(Sheet.Line line, AccountingField field) {
+        Cell cell = sheet.cell(line, field.name());
+        return NoValue.is(cell) ? "" : Csv.value(cell.text());
+    }
+}

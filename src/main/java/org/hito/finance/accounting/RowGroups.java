@@ -1,0 +1,170 @@
+package org.hito.finance.accounting;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.platform.NameNormaliser;
+import org.hito.spreadsheet.mapping.ImportField;
+import org.hito.spreadsheet.mapping.MappedSheet;
+import org.hito.spreadsheet.mapping.Message;
+import org.hito.spreadsheet.mapping.Question;
+import org.hito.spreadsheet.table.Sheet;
+import org.springframework.util.StringUtils;
+
+/**
+ * A way to divide the entries of an accounting file into a few groups: by the values of a column, or by the subtitles above them.
+ *
+ * @param key of the answer that chooses among the groups
+ * @param values the group of each entry, by row number
+ */
+record RowGroups(String key, Message name, Kind kind, Map<Integer, String> values) {
+
+    static final String KEY = "rows";
+    static final String BLANK = "-";
+
+    private static final int MAX_OFFERED = 12;
+    private static final int MAX_VALUE = 100;
+
+    /** Hito asks about all but the last. */
+    enum Kind {
+        ACCOUNT(
+                "((cod|codigo|nombre|nro|no|numero) (de (la )?)?)?(cuenta|cta)(?! de cobro| destino)\\b.*|codigo contable|puc|auxiliar|(gl |ledger )?account\\b.*"),
+        COST_CENTRE(
+                ".*\\b(centros? (de )?costos?|c ?costos?|ceco|cost cent(re|er))\\b.*|(iniciativa|initiative|cluster|unidad de negocio|dependencia|programa|area|fondo)\\b.*"),
+        STATUS("(estado|status|situacion)\\b.*|(tipo|clase) (de )?(comprobante|doc|documento)|voucher type"),
+        OTHER(".*");
+
+        private final Pattern heading;
+
+        Kind(String heading) {
+            this.heading = Pattern.compile(heading);
+        }
+
+        static Kind of(String text) {
+            String plain = NameNormaliser.of(text);
+            return Stream.of(values())
+                    .filter(it -> it.heading.matcher(plain).matches())
+                    .findFirst()
+                    .orElse(OTHER);
+        }
+    }
+
+    /** The recognised ones come first. */
+    static List<RowGroups> in(RowCells cells, List<FileRow> rows) {
+        MappedSheet sheet = cells.sheet();
+        List<RowGroups> found = new ArrayList<>();
+        for (int column = 0; column < sheet.sheet().header().size(); column++) {
+            ImportField field = sheet.field(column);
+            if (field == null || field.type() == ImportField.Type.TEXT) {
+                found.add(ofColumn(cells, rows, column));
+            }
+        }
+        found.removeIf(it -> it.values.values().stream().allMatch(BLANK::equals));
+        for (Kind kind : List.of(Kind.ACCOUNT, Kind.COST_CENTRE, Kind.OTHER)) {
+            if (kind == Kind.OTHER || found.stream().noneMatch(it -> it.kind == kind)) {
+                found.add(ofSections(sheet, rows, kind));
+            }
+        }
+        found.sort(Comparator.comparing(RowGroups::kind));
+        return found;
+    }
+
+    /** A grouped report names its account once, above the rows. */
+    private static RowGroups ofColumn(RowCells cells, List<FileRow> rows, int column) {
+        MappedSheet sheet = cells.sheet();
+        Kind kind = sheet.field(column) == null ? Kind.of(sheet.sheet().header().get(column)) : Kind.OTHER;
+        if (sheet.columns(AccountingField.TYPE.name()).contains(column)
+                && !cells.has(AccountingField.AMOUNT)
+                && rows.stream().anyMatch(it -> it.isEntry() && cells.side(it.line()) == null)) {
+            kind = Kind.STATUS;
+        }
+        Map<Integer, String> values = new LinkedHashMap<>();
+        String above = "";
+        for (FileRow row : rows) {
+            String own = row.line().cell(column);
+            if (row.isEntry()) {
+                values.put(row.number(), value(own.isEmpty() ? above : own));
+            }
+            if (!own.isEmpty()
+                    && !own.equals(sheet.sheet().header().get(column))
+                    && RowWording.of(own).isEmpty()) {
+                above = kind == Kind.ACCOUNT || (kind == Kind.COST_CENTRE && row.day() == null) ? own : "";
+            }
+        }
+        return new RowGroups(
+                sheet.answerKey(KEY, Sheet.letter(column)), Message.text(sheet.names(List.of(column))), kind, values);
+    }
+
+    private static RowGroups ofSections(MappedSheet sheet, List<FileRow> rows, Kind kind) {
+        String section = sheet.sheet().skipped().stream()
+                .filter(it -> it.number() < sheet.sheet().headingRow() && kind != Kind.OTHER && sectionKind(it) == kind)
+                .map(RowGroups::sectionName)
+                .reduce("", (earlier, later) -> later);
+        Map<Integer, String> values = new LinkedHashMap<>();
+        for (FileRow row : rows) {
+            Sheet.Line line = row.line();
+            if (row.isEntry()) {
+                values.put(row.number(), value(section));
+            } else if (row.day() == null
+                    && sectionKind(line) == kind
+                    && RowWording.of(line.words()).isEmpty()
+                    && !sheet.sheet().header().contains(line.words())) {
+                section = sectionName(line);
+            }
+        }
+        return new RowGroups(sheet.answerKey(KEY, kind.name()), Message.of("accounting.sections"), kind, values);
+    }
+
+    /** Such as "Cuenta contable: 111005 Bancos", which can carry the totals of its rows. */
+    static boolean isSectionHeading(Sheet.Line line) {
+        return line.words().contains(":") && sectionKind(line) != Kind.OTHER;
+    }
+
+    private static Kind sectionKind(Sheet.Line line) {
+        return line.words().matches("\\d{4,}[ -]+\\p{L}.*") ? Kind.ACCOUNT : Kind.of(line.words());
+    }
+
+    private static String sectionName(Sheet.Line line) {
+        return line.cells().stream()
+                .filter(it -> !it.isEmpty())
+                .distinct()
+                .limit(line.words().matches(".*(\\d|: ?\\S).*") ? 1 : 2)
+                .collect(Collectors.joining(" "));
+    }
+
+    private static String value(String text) {
+        return text.isEmpty() ? BLANK : StringUtils.truncate(text.replace(Question.SEPARATOR, "/"), MAX_VALUE);
+    }
+
+    String of(FileRow entry) {
+        return values.getOrDefault(entry.number(), BLANK);
+    }
+
+    Set<String> distinct() {
+        return new LinkedHashSet<>(values.values());
+    }
+
+    boolean canChoose() {
+        int count = distinct().size();
+        return count > 1 && (kind != Kind.OTHER || (count <= MAX_OFFERED && count < values.size()));
+    }
+
+    /** Whether both make the same groups, as an account's code and its name do. */
+    boolean mirrors(RowGroups other) {
+        long pairs = values.entrySet().stream()
+                .map(it -> it.getValue() + "\n" + other.values.get(it.getKey()))
+                .distinct()
+                .count();
+        return kind == other.kind
+                && kind != Kind.OTHER
+                && pairs == distinct().size()
+                && pairs == other.distinct().size();
+    }
+}

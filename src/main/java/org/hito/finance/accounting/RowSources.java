@@ -1,0 +1,156 @@
+package org.hito.finance.accounting;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.finance.accounting.FundingSourceMatcher.Named;
+import org.hito.finance.accounting.FundingSourceMatcher.Pledge;
+import org.hito.finance.accounting.FundingSourceMatcher.Source;
+import org.hito.finance.ledger.Movement;
+import org.hito.platform.NameNormaliser;
+import org.hito.platform.Sha256;
+import org.hito.spreadsheet.mapping.MappedSheet;
+import org.hito.spreadsheet.mapping.Message;
+import org.hito.spreadsheet.mapping.Question;
+import org.hito.spreadsheet.table.Sheet;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the contribution or project of each row, and asks where the file names a funder or a currency that does not settle it. */
+final class RowSources {
+
+    static final String SOURCE = "source";
+    static final String CURRENCY = "currency";
+
+    private final RowCells cells;
+    private final MappedSheet sheet;
+    private final FundingSourceMatcher matcher;
+    private final @Nullable Pledge fallback;
+    private final List<Integer> unusedColumns;
+    private final Map<String, Question> questions = new LinkedHashMap<>();
+
+    RowSources(RowCells cells, FundingSourceMatcher matcher) {
+        this.cells = cells;
+        this.sheet = cells.sheet();
+        this.matcher = matcher;
+        this.fallback = matcher.pledge(sheet.answers().get(AccountingSchema.CONTRIBUTION))
+                .orElse(null);
+        this.unusedColumns = sheet.unusedColumns();
+    }
+
+    /** Those that the rows read so far have raised, answered or not. */
+    List<Question> questions() {
+        return List.copyOf(questions.values());
+    }
+
+    /** Empty if the answer was to leave out the rows of that name. */
+    Optional<Source> of(Sheet.Line line, Movement.Kind kind, Set<String> currencies) {
+        Named named = new Named(
+                contributors(line, kind == Movement.Kind.SPENT),
+                cells.text(line, AccountingField.PURPOSE),
+                cells.has(AccountingField.PROJECT) ? cells.text(line, AccountingField.PROJECT) : null,
+                currencies,
+                !cells.saysYes(line, AccountingField.IN_KIND));
+        Optional<Source> source = resolve(line, kind, named);
+        source.ifPresent(it -> checkCurrency(line, it, currencies));
+        return source;
+    }
+
+    private Optional<Source> resolve(Sheet.Line line, Movement.Kind kind, Named named) {
+        Source source;
+        try {
+            source = matcher.resolve(kind, named, fallback);
+        } catch (AccountingRowException unclear) {
+            if (unclear.candidates().isEmpty()) {
+                throw unclear;
+            }
+            String written = Stream.concat(
+                            named.contributors().stream(),
+                            Stream.of(named.purpose(), Objects.toString(named.project(), "")))
+                    .filter(it -> !it.isEmpty())
+                    .collect(Collectors.joining(" · "));
+            return ask(written, unclear.candidates(), unclear);
+        }
+        Pledge usual = fallback;
+        if (usual == null || !named.contributors().isEmpty() || source.contribution() == null) {
+            return Optional.of(source);
+        }
+        List<Pledge> others = mentioned(line, usual);
+        if (others.isEmpty()) {
+            return Optional.of(source);
+        }
+        String name = others.get(0).label();
+        return ask(
+                name,
+                Stream.concat(others.stream(), Stream.of(usual)).toList(),
+                new AccountingRowException("accounting.problem.other-funder", name));
+    }
+
+    /** The other pledges that a row names, although it has no column for that. */
+    private List<Pledge> mentioned(Sheet.Line line, Pledge usual) {
+        List<String> labels = Stream.concat(
+                        unusedColumns.stream().map(line::cell), Stream.of(cells.text(line, AccountingField.PURPOSE)))
+                .filter(it -> !it.isEmpty())
+                .toList();
+        String words = NameNormaliser.of(cells.text(line, AccountingField.CONCEPT) + " " + String.join(" ", labels));
+        return matcher.pledges().stream()
+                .filter(Pledge::cash)
+                .filter(it -> it.mentionedLength(words) > usual.mentionedLength(words)
+                        || (it.isLabelled(labels) && !usual.isLabelled(labels)))
+                .toList();
+    }
+
+    private Optional<Source> ask(String written, List<Pledge> candidates, AccountingRowException unanswered) {
+        String key =
+                sheet.answerKey(SOURCE, Sha256.hex(NameNormaliser.of(written)).substring(0, 12));
+        List<Question.Option> options = new ArrayList<>();
+        candidates.forEach(it -> options.add(new Question.Option(it.id().toString(), Message.text(it.label()))));
+        options.add(new Question.Option(RowDecision.LEAVE_OUT.name(), Message.of("accounting.question.source.none")));
+        Question question = questions.computeIfAbsent(
+                key,
+                it -> Question.of(key, Message.of("accounting.question.source", written), options, sheet.answers()));
+        return matcher.pledge(question.chosen().orElseThrow(() -> unanswered).value())
+                .map(Pledge::source);
+    }
+
+    /** A title may name a currency for another reason, so it is asked about. */
+    private void checkCurrency(Sheet.Line line, Source source, Set<String> possible) {
+        boolean fits = possible.contains(source.currency());
+        String stated = cells.currency(line);
+        if (fits && cells.titles().currency() != null && !stated.equals(source.currency())) {
+            Question question = questions.computeIfAbsent(
+                    CURRENCY,
+                    key -> Question.of(
+                            key,
+                            Message.of("accounting.question.currency", stated),
+                            Stream.of(stated, source.currency())
+                                    .map(it -> new Question.Option(it, Message.text(it)))
+                                    .toList(),
+                            sheet.answers()));
+            fits = source.currency().equals(question.answer());
+        }
+        if (!fits) {
+            throw new AccountingRowException("accounting.problem.currency", source.label(), source.currency());
+        }
+    }
+
+    private List<String> contributors(Sheet.Line line, boolean expense) {
+        List<String> texts = new ArrayList<>();
+        sheet.columns(AccountingField.CONTRIBUTOR.name()).forEach(it -> texts.add(line.cell(it)));
+        texts.removeIf(String::isEmpty);
+        if (!expense && texts.isEmpty()) {
+            texts.add(cells.thirdParty(line));
+        }
+        boolean namesPayees = cells.has(AccountingField.THIRD_PARTY) || cells.has(AccountingField.PAYEE);
+        if (!expense || (cells.has(AccountingField.CONTRIBUTOR) && !namesPayees)) {
+            texts.add(cells.text(line, AccountingField.TAX_ID));
+        }
+        texts.removeIf(String::isEmpty);
+        return texts;
+    }
+}

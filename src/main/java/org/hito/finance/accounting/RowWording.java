@@ -1,0 +1,44 @@
+package org.hito.finance.accounting;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.hito.platform.NameNormaliser;
+import org.hito.spreadsheet.table.Sheet;
+
+/** The usual words for totals and balances. Other words are caught by the arithmetic of {@link RowDoubts} and {@link FileChecks}. */
+final class RowWording {
+
+    private static final Pattern TOTAL = Pattern.compile("((sub ?|gran |grand )?total(es|s)?|sumas?)\\b.*");
+    private static final Pattern OPENING =
+            Pattern.compile("(saldos? (inicial|anterior)(es)?|(opening|beginning|previous) balance)\\b.*");
+    private static final Pattern BALANCE = Pattern.compile(
+            "(saldos? (final(es)?|actual|al?|que)|nuevo saldo|(closing|ending) balance|balance (brought|carried|forward))\\b.*|saldos?|vienen?|van|pasan");
+
+    private RowWording() {}
+
+    static Optional<FileRow.Role> of(String text) {
+        String plain = NameNormaliser.of(text);
+        if (OPENING.matcher(plain).matches()) {
+            return Optional.of(FileRow.Role.OPENING_BALANCE);
+        }
+        return BALANCE.matcher(plain).matches()
+                ? Optional.of(FileRow.Role.BALANCE)
+                : Optional.of(FileRow.Role.TOTAL)
+                        .filter(it -> TOTAL.matcher(plain).matches());
+    }
+
+    static Optional<FileRow.Role> of(Sheet.Line line) {
+        return line.cells().stream().flatMap(it -> of(it).stream()).findFirst();
+    }
+
+    /** A row without a date can be worded more freely, as in "Saldo en libros" or "Honorarios Total". */
+    static Optional<FileRow.Role> ofUndated(Sheet.Line line) {
+        List<String> texts = line.cells().stream().map(NameNormaliser::of).toList();
+        return of(line).or(() -> Optional.of(FileRow.Role.BALANCE)
+                        .filter(role -> texts.stream().anyMatch(it -> it.matches("(saldos?|balance)\\b.*"))))
+                .or(() -> Optional.of(FileRow.Role.TOTAL)
+                        .filter(role -> RowGroups.isSectionHeading(line)
+                                || texts.stream().anyMatch(it -> it.matches(".* totals?"))));
+    }
+}

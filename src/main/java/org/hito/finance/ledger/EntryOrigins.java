@@ -1,0 +1,61 @@
+package org.hito.finance.ledger;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Stores the voucher number and the row of the file from which an entry was imported. The caller checks who may read the entry. */
+@Component
+public class EntryOrigins {
+
+    /**
+     * @param layout the hash of the file's headings
+     * @param voucher empty if the row has none
+     */
+    public record Origin(String layout, String voucher, String rowHash) {
+
+        /** That of an entry which was typed. */
+        public static final Origin NONE = new Origin("", "", "");
+    }
+
+    private final JdbcClient jdbc;
+
+    EntryOrigins(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    public void add(UUID entry, Origin origin) {
+        jdbc.sql("INSERT INTO finance_entry_origin (entry, layout, voucher, row_hash) VALUES (?, ?, ?, ?)")
+                .params(entry, origin.layout(), origin.voucher(), origin.rowHash())
+                .update();
+    }
+
+    /** A correction keeps the origin of the entry that it replaces. */
+    public void copy(UUID replaced, UUID entry) {
+        jdbc.sql(
+                        "INSERT INTO finance_entry_origin (entry, layout, voucher, row_hash) SELECT ?, layout, voucher, row_hash FROM finance_entry_origin WHERE entry = ?")
+                .params(entry, replaced)
+                .update();
+    }
+
+    public Map<UUID, Origin> of(Collection<UUID> entries) {
+        Map<UUID, Origin> origins = new HashMap<>();
+        jdbc.sql("SELECT * FROM finance_entry_origin WHERE entry = ANY (?)")
+                .param(entries.toArray(UUID[]::new))
+                .query(row -> {
+                    origins.put(
+                            row.getObject("entry", UUID.class),
+                            new Origin(row.getString("layout"), row.getString("voucher"), row.getString("row_hash")));
+                });
+        return origins;
+    }
+
+    /** Empty if the entry has none. */
+    public String voucher(UUID entry) {
+        return of(List.of(entry)).getOrDefault(entry, Origin.NONE).voucher();
+    }
+}

@@ -1,0 +1,145 @@
+package org.hito.finance.accounting;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.hito.finance.accounting.AccountingFiles.BANK;
+import static org.hito.finance.accounting.AccountingFiles.SOURCES;
+import static org.hito.finance.accounting.AccountingFiles.booked;
+import static org.hito.finance.accounting.AccountingFiles.map;
+import static org.hito.finance.accounting.AccountingFiles.openQuestions;
+import static org.hito.finance.accounting.AccountingFiles.read;
+
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.hito.spreadsheet.mapping.Answers;
+import org.hito.spreadsheet.mapping.Mapping;
+import org.hito.spreadsheet.mapping.Question;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests what an accounting file says by itself: which rows count, what is asked, and whether it adds up. */
+class AccountingSheetTest {
+
+    private static final String CENTRES =
+            "Fecha;Centro de costo;Concepto;Valor\n13/03/2026;Cacao;Giro;500\n14/03/2026;Turismo;Viaje;-70\n15/03/2026;Cacao;Multa;-9\n";
+
+    /** In each file, a slash between spaces ends a row. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+    Fecha;Cuenta;Debe;Haber / 13/03/2026;Banco;50; / 13/03/2026;Convenios;;50                           | 0/0    | rows.B           | Banco     | 50/0
+    Fecha;Debe;Haber / Cuenta: Banco;; / 13/03/2026;;50 / Cuenta: Viajes;; / 13/03/2026;50;             | 0/0    | rows.ACCOUNT     | Cuenta: Banco | 0/50
+    Fecha;Debe;Haber / 13/03/2026;50; / 13/03/2026;;50                                                  | 0/0    | legs             | SPENT     | 0/50
+    Fecha;C. Costo;Valor / 13/03/2026;Cacao;-5 / 14/03/2026;Turismo;-7                                  | 0/0    | rows.B           | Cacao     | 0/5
+    Fecha;Estado;Valor / 13/03/2026;Pagado;-5 / 14/03/2026;Borrador;-7                                  | 0/12   | rows.B           | Pagado    | 0/5
+    Fecha;Concepto;Valor / 13/03/2026;Taxi;-5 / 14/03/2026;Hotel;-7 / 31/03/2026;Marzo;-12              | 0/12   | row.4            | ENTRY     | 0/24
+    Fecha;Concepto;Valor / 13/03/2026;Giro;50 / 14/03/2026;Hotel;-7 / 31/03/2026;Queda;43               | 50/7   | row.4            | LEAVE_OUT | 50/7
+    Fecha;Concepto;Valor / 13/03/2026;Pago;-8 / 14/03/2026;Reversión;8 / 15/03/2026;Pago;-8             | 0/8    | row.3            | LEAVE_OUT | 0/8
+    Fecha;Tipo;Valor / 13/03/2026;Gasto;8 / 14/03/2026;Gasto;-8 / 15/03/2026;Gasto;3                    | 0/3    | row.3            | LEAVE_OUT | 0/3
+    Fecha;Tipo;Valor;Neto a pagar / 13/03/2026;Gasto;100;89                                             | 0/100  | columnFor.AMOUNT | D         | 0/89
+    Cifras en dólares; / Fecha;Valor / 13/03/2026;50                                                    | 0/0    | currency         | COP       | 50/0
+    """)
+    void aDoubtIsAskedAbout(String file, String unanswered, String key, String answer, String answered) {
+        Mapping mapping = map(file.replace(" / ", "\n"), BANK);
+        Mapping settled = mapping.with(Answers.NONE.with(key, answer));
+
+        assertThat(openQuestions(mapping)).extracting(Question::key).containsExactly(key);
+        assertThat(booked(mapping)).isEqualTo(unanswered);
+        assertThat(openQuestions(settled)).isEmpty();
+        assertThat(booked(settled)).isEqualTo(answered);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+    Fecha;Concepto;Debe;Haber / 01/03/2026;Saldo anterior a 28/02;12; / 13/03/2026;Giro;50; / 14/03/2026;Pago;;8 / 31/03/2026;Total egresos marzo;;8 / 01/04/2026;Vienen;54; | 50/8 | ok ok
+    Fecha;Concepto;Valor / 01/03/2026;Saldo inicial;12 / 14/03/2026;Pago;-8 / 31/03/2026;Saldo final;1  | 0/8    | 4
+    Fecha;Valor;Saldo / 13/03/2026;-5;95 / 14/03/2026;-7;88 / 15/03/2026;-12;76                         | 0/24   | ok
+    Fecha;Valor;Saldo / 15/03/2026;-9;79 / 14/03/2026;-7;88 / 13/03/2026;-5;95                          | 0/21   | ok
+    Fecha;Valor;Saldo / 13/03/2026;-5;95 / 14/03/2026;-7;88 / 16/03/2026;-9;70 / 17/03/2026;-1;69       | 0/22   | 4
+    Fecha;Concepto;Gasto / 13/03/2026;Taxi;5 / 14/03/2026;Hotel;7 / Total;;15                           | 0/12   | 4
+    Fecha;Valor;Anulado / 13/03/2026;8,00-;Sí / 14/03/2026;9,00-;No                                     | 0/9    | ''
+    Fecha;Descripción;Detalle;Debe;Haber;Saldo / Cuenta contable: 1110;;;50;8; / 13/03/2026;Giro;;50;0;0 / 14/03/2026;Pago;;0;8;0 | 50/8 | ok
+    Fecha;Tipo;Valor / 13/03/2026;Nota Crédito;50 / 14/03/2026;Nota Débito;8                            | 50/8   | ''
+    """)
+    void anOrdinaryFileGetsNoQuestionAndChecksItself(String file, String booked, String checks) {
+        Mapping mapping = map(file.replace(" / ", "\n"), BANK);
+
+        assertThat(openQuestions(mapping)).isEmpty();
+        assertThat(read(mapping).problems()).isEmpty();
+        assertThat(booked(mapping)).isEqualTo(booked);
+        assertThat(read(mapping).sheet().checks().stream()
+                        .map(it -> it.agrees() ? "ok" : String.valueOf(it.row()))
+                        .collect(Collectors.joining(" ")))
+                .isEqualTo(checks);
+    }
+
+    @Test
+    void aStatementHasItsYearsAndBalancesInTheHeading() {
+        AccountingFileReader file = read(
+                "DESDE;HASTA\n2025/11/30;2026/01/31\n\nSALDO ANTERIOR;SALDO ACTUAL\n10;52\n\nFECHA;DESCRIPCIÓN;VALOR\n2/12;Giro;50\n15/01;Pago;-8",
+                BANK);
+
+        assertThat(file.rows())
+                .extracting(it -> it.values().day().toString())
+                .containsExactly("2025-12-02", "2026-01-15");
+        assertThat(file.sheet().checks()).singleElement().matches(FileCheck::agrees);
+    }
+
+    @Test
+    void aReportByThirdPartyNamesEachOnceAndRestartsItsBalance() {
+        AccountingFileReader file = read(
+                "Tercero;Fecha;Nota;Debitos;Creditos;Saldo\nHotel;13/03/2026;Salón;0;5;-5\n;14/03/2026;Café;0;2;-7\nTotal Hotel;;;0;7;-7\nTaxis;15/03/2026;Ida;0;3;-3",
+                BANK);
+
+        assertThat(file.rows())
+                .extracting(it -> it.values().payee() + " " + it.values().concept())
+                .containsExactly("Hotel Salón", "Hotel Café", "Taxis Ida");
+        assertThat(file.sheet().checks()).hasSize(2).allMatch(FileCheck::agrees);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Concepto", "Cliente", "Girador"})
+    void aFunderThatTheFileNamesIsNotReplacedByTheDefault(String heading) {
+        Mapping mapping = map("Fecha;" + heading + ";Valor\n13/03/2026;TELARES SAS;50", BANK);
+        String key = openQuestions(mapping).get(0).key();
+
+        assertThat(booked(mapping)).isEqualTo("0/0");
+        assertThat(read(mapping.with(
+                                Answers.NONE.with(key, SOURCES.pledges().get(1).id())))
+                        .rows())
+                .extracting(it -> it.values().source())
+                .containsExactly("Telares S.A.S. · Ferias");
+    }
+
+    @Test
+    void aColumnThatTheCallerAssignsReplacesAGuess() {
+        Mapping mapping = map("Fecha;Nota;Asunto;Valor\n13/03/2026;Urgente;Giro;50", BANK)
+                .with(Answers.NONE.with("column.C", "CONCEPT"));
+
+        assertThat(read(mapping).rows()).extracting(it -> it.values().concept()).containsExactly("Giro");
+    }
+
+    @Test
+    void theNextFileNeedsNoAnswerUntilItHasANewValue() {
+        Mapping first = map(CENTRES, BANK).with(new Answers(Map.of("rows.B", "Cacao", "row.4", "LEAVE_OUT")));
+        Answers memory = RememberedAnswers.of(first, read(first));
+        Function<String, Mapping> next = text ->
+                map(text, RememberedAnswers.applyTo(map(text, Map.of()), memory).values());
+
+        Mapping longer = next.apply(CENTRES.replace("Valor\n", "Valor\n16/04/2026;Cacao;Taxi;-4\n"));
+        Mapping withNewValue = next.apply("Fecha;Centro de costo;Concepto;Valor\n16/04/2026;Registros;Papel;-4\n");
+
+        assertThat(memory.toString()).doesNotContain("Turismo", "Multa");
+        assertThat(openQuestions(longer)).isEmpty();
+        assertThat(booked(longer)).isEqualTo("500/4");
+        assertThat(openQuestions(withNewValue)).extracting(Question::key).containsExactly("rows.B");
+        assertThat(booked(withNewValue)).isEqualTo("0/0");
+    }
+}
