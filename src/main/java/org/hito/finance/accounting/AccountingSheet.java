@@ -92,10 +92,13 @@ final class AccountingSheet {
 
     /** For each kind of evidence, its first differences, or else that it agrees. */
     List<FileCheck> checks() {
-        FileChecks stated = new FileChecks(rows.all().stream()
-                .map(it ->
-                        doubts.mayNotCount(it) && decision(it) == RowDecision.LEAVE_OUT ? it.as(FileRow.Role.VOID) : it)
-                .toList());
+        FileChecks stated = new FileChecks(
+                rows.all().stream()
+                        .map(it -> doubts.mayNotCount(it) && decision(it) == RowDecision.LEAVE_OUT
+                                ? it.as(FileRow.Role.VOID)
+                                : it)
+                        .toList(),
+                selection.groups().get(0));
         return Stream.of(
                         running.stream().flatMap(it -> it.checks().stream()).toList(),
                         stated.balances(inTitles(FileRow.Role.OPENING_BALANCE), inTitles(FileRow.Role.BALANCE)),

@@ -23,10 +23,17 @@ final class FileChecks {
     private final List<Mark> marks = new ArrayList<>();
     private final Map<FileRow, Integer> places = new LinkedHashMap<>();
 
-    FileChecks(List<FileRow> rows) {
+    FileChecks(List<FileRow> rows, RowGroups accounts) {
+        String account = "";
         Mark sum = new Mark(CashTotal.ZERO, CashTotal.ZERO);
         marks.add(sum);
         for (FileRow row : rows) {
+            if (row.isEntry()
+                    && accounts.kind() == RowGroups.Kind.ACCOUNT
+                    && !accounts.of(row).equals(account)) {
+                account = accounts.of(row);
+                mark(sum);
+            }
             if (row.isEntry() || row.role() == FileRow.Role.VOID) {
                 sum = new Mark(
                         row.isEntry() ? sum.entries.plus(row.cash()) : sum.entries, sum.withVoid.plus(row.cash()));
@@ -47,13 +54,15 @@ final class FileChecks {
     /** @param oneColumn whether receipts and expenses share a column, so that a total does not say which it adds up */
     List<FileCheck> totals(boolean oneColumn) {
         List<FileCheck> checks = new ArrayList<>();
+        NavigableSet<Integer> breaks = new TreeSet<>(places.values());
         places.forEach((row, place) -> {
             if (row.role() == FileRow.Role.TOTAL && !row.cash().equals(CashTotal.ZERO)) {
                 boolean agrees = IntStream.range(0, marks.size()).anyMatch(other -> between(place, other).stream()
                         .anyMatch(it -> fits(row.cash(), it, oneColumn)));
+                // A difference is explained with the rows up to the next subtitle or total.
                 int neighbour = place == 0 || RowGroups.isSectionHeading(row.line())
-                        ? Math.min(place + 1, marks.size() - 1)
-                        : place - 1;
+                        ? Objects.requireNonNullElse(breaks.higher(place), marks.size() - 1)
+                        : Objects.requireNonNullElse(breaks.lower(place), 0);
                 checks.add(
                         agrees
                                 ? FileCheck.agreeing(FileCheck.TOTAL, "totals")

@@ -128,7 +128,7 @@ public record YearView(
     }
 
     private YearBudget budget() {
-        return new YearBudget(actions, dropped, changes, amendment);
+        return new YearBudget(actions, dropped, changes, Objects.requireNonNullElse(amendment, AmendmentStatus.NONE));
     }
 
     public long done() {
