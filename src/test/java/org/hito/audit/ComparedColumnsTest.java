@@ -148,6 +148,7 @@ public class ComparedColumnsTest {
             council_session_seat | ordinal stays | arrivals and departures during a session
             creation_arrival | phase brought_at item confirmation | the imported answers and earlier minutes
             creation_arrival_milestone | minutes files | the imported answers and earlier minutes
+            creation_arrival_milestone initiative_milestone | undocumented | which of its milestones were not documented
             creation_arrival_import | * | the imported answers and earlier minutes
             finance_comparison finance_entry_origin | * | voucher numbers, and what an accounting import remembers
             import_batch | * | the list of the records that an import stored

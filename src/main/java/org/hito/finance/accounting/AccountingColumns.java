@@ -22,11 +22,13 @@ import org.jspecify.annotations.Nullable;
 final class AccountingColumns {
 
     /** Choosing the wrong one of several such columns changes no money, so Hito takes the first. */
-    private static final Set<AccountingField> NOT_ASKED = Set.of(
-            AccountingField.CONCEPT, AccountingField.BALANCE, AccountingField.VOUCHER, AccountingField.CONTRIBUTOR);
+    private static final Set<AccountingField> NOT_ASKED =
+            Set.of(AccountingField.BALANCE, AccountingField.VOUCHER, AccountingField.CONTRIBUTOR);
 
     private static final Pattern NET_AMOUNT =
-            Pattern.compile(".*\\b(net[oa]?|a pagar|pagado|girado|paid|payable)\\b.*");
+            Pattern.compile(".*\\b(net[oa]?|a pagar|pagado|girado|paid|payable|ejecutado|executed)\\b.*");
+    private static final Pattern PLANNED =
+            Pattern.compile(".*\\b(presupuest(ad)?o|planeado|programado|planned|budget(ed)?)\\b.*");
     private static final Pattern CURRENCY_CODE = Pattern.compile("(?i)COP|USD|EUR");
 
     private final Sheet sheet;
@@ -59,9 +61,12 @@ final class AccountingColumns {
         return answer == null ? !assigned || usual(field).equals(List.of(column)) : answer.equals(field.name());
     }
 
+    /** Two concepts are asked about only beside two dates, where they may belong to different tables. */
     List<ColumnChoice> choices(List<@Nullable String> proposed) {
         return Stream.of(AccountingField.values())
-                .filter(it -> !NOT_ASKED.contains(it))
+                .filter(it -> !NOT_ASKED.contains(it)
+                        && (it != AccountingField.CONCEPT
+                                || usual(AccountingField.DAY).size() > 1))
                 .map(field -> {
                     List<Integer> candidates = candidates(field);
                     int taken = proposed.indexOf(field.name());
@@ -84,6 +89,11 @@ final class AccountingColumns {
                     .filter(it -> recognised.get(it) == null && mayHold(it, field) && holds(it, field))
                     .forEach(found::add);
         }
+        if (field == AccountingField.AMOUNT && usual.isEmpty() && !found.isEmpty()) {
+            columns()
+                    .filter(it -> !found.contains(it) && hasNumbers(it, PLANNED))
+                    .forEach(found::add);
+        }
         return found.isEmpty() && field != AccountingField.BALANCE && field != AccountingField.VOUCHER
                 ? usual.stream().limit(1).toList()
                 : found;
@@ -98,15 +108,19 @@ final class AccountingColumns {
         boolean named = lesserHeadings.find(heading) == field;
         return switch (field) {
             case AMOUNT ->
-                NET_AMOUNT.matcher(NameNormaliser.of(heading)).matches()
-                        && AccountingField.AMOUNTS.stream().skip(1).noneMatch(this::has)
-                        && sheet.column(column).stream().anyMatch(NumberColumn::isNumber);
+                hasNumbers(column, NET_AMOUNT)
+                        && AccountingField.AMOUNTS.stream().skip(1).noneMatch(this::has);
             case DAY -> NameNormaliser.of(heading).startsWith("fecha ");
             case CURRENCY -> values(column).allMatch(CURRENCY_CODE.asMatchPredicate());
             case EXPENSE -> named && has(AccountingField.INCOME);
             case CONTRIBUTOR -> named && has(AccountingField.PAYEE) && has(AccountingField.PURPOSE);
             default -> named;
         };
+    }
+
+    private boolean hasNumbers(int column, Pattern heading) {
+        return heading.matcher(NameNormaliser.of(sheet.header().get(column))).matches()
+                && sheet.column(column).stream().anyMatch(NumberColumn::isNumber);
     }
 
     private boolean holds(int column, AccountingField field) {

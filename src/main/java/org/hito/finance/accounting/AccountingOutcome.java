@@ -98,6 +98,7 @@ final class AccountingOutcome {
         List<ImportWarning> warnings = new ArrayList<>(upload.mapping().warnings(texts));
         Stream.of(
                         file.remarks().stream(),
+                        UnusedContent.of(file.sheet()),
                         written.annulledRemark().stream(),
                         checks.stream().filter(it -> !it.agrees()).map(FileCheck::remark),
                         questions().stream().filter(Question::open).map(Question::unanswered))

@@ -23,8 +23,15 @@ public record AccountingPreview(AccountingReport report, List<Question> question
 
     private static final int LARGEST = 3;
 
-    /** Warnings that money may be missing or misdated. */
-    private static final Set<String> URGENT = Set.of("OTHER_TABLE", "SHEET", "HIDDEN_ROW", "DATES_SWAPPED", "SCALED");
+    /** Warnings that money may be missing, foreign or misdated. */
+    private static final Set<String> URGENT = Set.of(
+            "OTHER_TABLE",
+            "SHEET",
+            "HIDDEN_ROW",
+            "DATES_SWAPPED",
+            "SCALED",
+            UnusedContent.GROUPS,
+            UnusedContent.AMOUNTS);
 
     /** Warnings whose subject has a part of the page to itself. */
     private static final Set<String> SHOWN_ELSEWHERE = Set.of(

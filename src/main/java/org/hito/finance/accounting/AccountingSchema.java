@@ -1,5 +1,8 @@
 package org.hito.finance.accounting;
 
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.Optional;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -35,6 +38,7 @@ final class AccountingSchema implements ImportSchema {
     static final String DEBIT = "debit";
 
     static final String SIGNED = "SIGNED";
+    static final String SUBTITLES = "SUBTITLES";
 
     private static final List<Set<AccountingField>> LAYOUTS = List.of(
             Set.of(AccountingField.AMOUNT),
@@ -146,8 +150,11 @@ final class AccountingSchema implements ImportSchema {
     }
 
     /** Without an answer, the API reads a column that has negative numbers as signed. */
-    private static Question amounts(MappedSheet sheet) {
-        Question amountsQuestion = question(sheet, AMOUNTS, SIGNED, "RECEIVED", "SPENT");
+    private Question amounts(MappedSheet sheet) {
+        Question amountsQuestion =
+                Set.copyOf(sideSubtitles(sheet.sheet()).values()).size() > 1
+                        ? question(sheet, AMOUNTS, SUBTITLES, SIGNED, "RECEIVED", "SPENT")
+                        : question(sheet, AMOUNTS, SIGNED, "RECEIVED", "SPENT");
         Remark assumption = Remark.of("SIGNS_ASSUMED", Message.of("accounting.warning.signs-assumed"));
         return hasNegatives(sheet)
                 ? new Question(
@@ -157,6 +164,17 @@ final class AccountingSchema implements ImportSchema {
                         amountsQuestion.answer(),
                         assumption)
                 : amountsQuestion;
+    }
+
+    /** The subtitles that begin with a word such as "Ingresos" or "Gastos", by row number. */
+    NavigableMap<Integer, EntrySide> sideSubtitles(Sheet sheet) {
+        NavigableMap<Integer, EntrySide> subtitles = new TreeMap<>();
+        Stream.concat(sheet.skipped().stream(), sheet.lines().stream())
+                .filter(line -> line.cells().stream().allMatch(it -> it.isEmpty() || it.equals(line.words())))
+                .forEach(line -> Optional.ofNullable(side(line.words().split(" ", 2)[0]))
+                        .filter(it -> it == EntrySide.INCOME || it == EntrySide.EXPENSE)
+                        .ifPresent(it -> subtitles.put(line.number(), it)));
+        return subtitles;
     }
 
     static boolean hasNegatives(MappedSheet sheet) {

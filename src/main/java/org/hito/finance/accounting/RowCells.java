@@ -40,6 +40,7 @@ final class RowCells {
     private final AccountingSchema schema;
     private final FileTitles titles;
     private final boolean signed;
+    private final @Nullable NavigableMap<Integer, EntrySide> subtitles;
     private final NavigableMap<Integer, String> thirdParties = new TreeMap<>();
 
     RowCells(MappedSheet sheet, AccountingSchema schema) {
@@ -48,6 +49,7 @@ final class RowCells {
         this.titles = new FileTitles(sheet.sheet());
         String answer = sheet.answers().get(AccountingSchema.AMOUNTS);
         this.signed = answer == null ? AccountingSchema.hasNegatives(sheet) : answer.equals(AccountingSchema.SIGNED);
+        this.subtitles = AccountingSchema.SUBTITLES.equals(answer) ? schema.sideSubtitles(sheet.sheet()) : null;
         sheet.sheet().lines().forEach(it -> thirdParties.put(it.number(), text(it, AccountingField.THIRD_PARTY)));
         thirdParties.values().removeIf(String::isEmpty);
     }
@@ -177,6 +179,11 @@ final class RowCells {
                 throw new AccountingRowException("accounting.problem.unknown-type", written);
             }
             return kind(side);
+        }
+        if (subtitles != null) {
+            return kind(Optional.ofNullable(subtitles.floorEntry(line.number()))
+                    .orElseThrow(() -> new AccountingRowException("accounting.problem.no-subtitle"))
+                    .getValue());
         }
         if (signed) {
             return value.signum() < 0 ? Movement.Kind.SPENT : Movement.Kind.RECEIVED;

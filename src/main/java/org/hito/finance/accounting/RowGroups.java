@@ -23,11 +23,16 @@ import org.springframework.util.StringUtils;
  *
  * @param key of the answer that chooses among the groups
  * @param values the group of each entry, by row number
+ * @param unused whether its values are stored in no field
  */
-record RowGroups(String key, Message name, Kind kind, Map<Integer, String> values) {
+record RowGroups(String key, Message name, Kind kind, Map<Integer, String> values, boolean unused) {
 
     static final String KEY = "rows";
     static final String BLANK = "-";
+
+    /** A column with such a value is a status, whatever its heading. */
+    private static final Pattern UNPAID = Pattern.compile(
+            "(?i)\\b(rechazad|devuelt|pendiente|fallid|anulad|no se pag|no pagad|por pagar|rejected|pending|failed|unpaid)");
 
     private static final int MAX_OFFERED = 12;
     private static final int MAX_VALUE = 100;
@@ -69,7 +74,7 @@ record RowGroups(String key, Message name, Kind kind, Map<Integer, String> value
         found.removeIf(it -> it.values.values().stream().allMatch(BLANK::equals));
         for (Kind kind : List.of(Kind.ACCOUNT, Kind.COST_CENTRE, Kind.OTHER)) {
             if (kind == Kind.OTHER || found.stream().noneMatch(it -> it.kind == kind)) {
-                found.add(ofSections(sheet, rows, kind));
+                found.add(ofSections(cells, rows, kind));
             }
         }
         found.sort(Comparator.comparing(RowGroups::kind));
@@ -83,6 +88,13 @@ record RowGroups(String key, Message name, Kind kind, Map<Integer, String> value
         if (sheet.columns(AccountingField.TYPE.name()).contains(column)
                 && !cells.has(AccountingField.AMOUNT)
                 && rows.stream().anyMatch(it -> it.isEntry() && cells.side(it.line()) == null)) {
+            kind = Kind.STATUS;
+        }
+        if (kind == Kind.OTHER
+                && sheet.field(column) == null
+                && rows.stream()
+                        .anyMatch(it -> it.isEntry()
+                                && UNPAID.matcher(it.line().cell(column)).find())) {
             kind = Kind.STATUS;
         }
         Map<Integer, String> values = new LinkedHashMap<>();
@@ -99,12 +111,20 @@ record RowGroups(String key, Message name, Kind kind, Map<Integer, String> value
             }
         }
         return new RowGroups(
-                sheet.answerKey(KEY, Sheet.letter(column)), Message.text(sheet.names(List.of(column))), kind, values);
+                sheet.answerKey(KEY, Sheet.letter(column)),
+                Message.text(sheet.names(List.of(column))),
+                kind,
+                values,
+                sheet.field(column) == null);
     }
 
-    private static RowGroups ofSections(MappedSheet sheet, List<FileRow> rows, Kind kind) {
+    private static RowGroups ofSections(RowCells cells, List<FileRow> rows, Kind kind) {
+        MappedSheet sheet = cells.sheet();
         String section = sheet.sheet().skipped().stream()
-                .filter(it -> it.number() < sheet.sheet().headingRow() && kind != Kind.OTHER && sectionKind(it) == kind)
+                .filter(it -> it.number() < sheet.sheet().headingRow()
+                        && sectionKind(it) == kind
+                        && (kind != Kind.OTHER
+                                || it.number() + 1 == sheet.sheet().headingRow()))
                 .map(RowGroups::sectionName)
                 .reduce("", (earlier, later) -> later);
         Map<Integer, String> values = new LinkedHashMap<>();
@@ -114,12 +134,13 @@ record RowGroups(String key, Message name, Kind kind, Map<Integer, String> value
                 values.put(row.number(), value(section));
             } else if (row.day() == null
                     && sectionKind(line) == kind
+                    && (kind != Kind.OTHER || !cells.titles().isRepeatedBy(line))
                     && RowWording.of(line.words()).isEmpty()
                     && !sheet.sheet().header().contains(line.words())) {
                 section = sectionName(line);
             }
         }
-        return new RowGroups(sheet.answerKey(KEY, kind.name()), Message.of("accounting.sections"), kind, values);
+        return new RowGroups(sheet.answerKey(KEY, kind.name()), Message.of("accounting.sections"), kind, values, true);
     }
 
     /** Such as "Cuenta contable: 111005 Bancos", which can carry the totals of its rows. */

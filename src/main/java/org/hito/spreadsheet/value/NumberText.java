@@ -17,7 +17,10 @@ record NumberText(boolean negative, String prefix, String digits, @Nullable Inte
 
     private static final int MAX_LENGTH = 120;
     private static final Pattern PARENTHESES = Pattern.compile("([^\\d()]*)\\(([^()]*\\d[^()]*)\\)([^\\d()]*)");
-    private static final Pattern TRAILING_MINUS = Pattern.compile("^([^\\p{Pd}−+(]*\\d) ?[\\p{Pd}−]$");
+    /** A plus counts only after cents, because "50+" means fifty or more. */
+    private static final Pattern TRAILING_SIGN =
+            Pattern.compile("^([^\\p{Pd}−+(]*\\d) ?([\\p{Pd}−]|(?<=[.,]\\d\\d ?)\\+)$");
+
     private static final Pattern PARTS = Pattern.compile("(?<before>[\\p{L}\\p{Sc}% ]*+)(?<sign>[+−\\p{Pd}])?"
             + "(?<after>[\\p{L}\\p{Sc}% ]*+)"
             + "(?<digits>(?:\\d{1,3}(?: \\d{3})++|(?<![\\p{L}$])[.,]\\d++|\\d++)(?:[.,'’‘´`]\\d++)*+)"
@@ -29,7 +32,7 @@ record NumberText(boolean negative, String prefix, String digits, @Nullable Inte
         if (cell.length() > MAX_LENGTH) {
             return Optional.empty();
         }
-        String text = TRAILING_MINUS.matcher(FootnoteMarks.strip(cell)).replaceFirst("-$1");
+        String text = TRAILING_SIGN.matcher(FootnoteMarks.strip(cell)).replaceFirst("$2$1");
         Matcher enclosed = PARENTHESES.matcher(text);
         Matcher parts = PARTS.matcher(enclosed.matches() ? enclosed.replaceFirst("$1-$2$3") : text);
         if (!parts.matches()) {

@@ -41,6 +41,8 @@ class AccountingSheetTest {
     Fecha;Concepto;Valor / 13/03/2026;Pago;-8 / 14/03/2026;Reversión;8 / 15/03/2026;Pago;-8             | 0/8    | row.3            | LEAVE_OUT | 0/8
     Fecha;Tipo;Valor / 13/03/2026;Gasto;8 / 14/03/2026;Gasto;-8 / 15/03/2026;Gasto;3                    | 0/3    | row.3            | LEAVE_OUT | 0/3
     Fecha;Tipo;Valor;Neto a pagar / 13/03/2026;Gasto;100;89                                             | 0/100  | columnFor.AMOUNT | D         | 0/89
+    Fecha;Valor;Resultado / 13/03/2026;-5;Exitoso / 14/03/2026;-7;Rechazado                             | 0/12   | rows.C           | Exitoso   | 0/5
+    Fecha;Tipo;Planeado;Ejecutado / 13/03/2026;Gasto;100;89                                             | 0/89   | columnFor.AMOUNT | D         | 0/89
     Cifras en dólares; / Fecha;Valor / 13/03/2026;50                                                    | 0/0    | currency         | COP       | 50/0
     """)
     void aDoubtIsAskedAbout(String file, String unanswered, String key, String answer, String answered) {
@@ -66,6 +68,7 @@ class AccountingSheetTest {
     Fecha;Concepto;Gasto / 13/03/2026;Taxi;5 / 14/03/2026;Hotel;7 / Total;;15                           | 0/12   | 4
     Fecha;Valor;Anulado / 13/03/2026;8,00-;Sí / 14/03/2026;9,00-;No                                     | 0/9    | ''
     Fecha;Descripción;Detalle;Debe;Haber;Saldo / Cuenta contable: 1110;;;50;8; / 13/03/2026;Giro;;50;0;0 / 14/03/2026;Pago;;0;8;0 | 50/8 | ok
+    Fecha;Valor / 13/03/2026;$ 50,00+ / 14/03/2026;$ 8,00-                                              | 50/8   | ''
     Fecha;Tipo;Valor / 13/03/2026;Nota Crédito;50 / 14/03/2026;Nota Débito;8                            | 50/8   | ''
     """)
     void anOrdinaryFileGetsNoQuestionAndChecksItself(String file, String booked, String checks) {
@@ -116,6 +119,26 @@ class AccountingSheetTest {
                         .rows())
                 .extracting(it -> it.values().source())
                 .containsExactly("Telares S.A.S. · Ferias");
+    }
+
+    @Test
+    void subtitlesCanTellReceiptsFromExpenses() {
+        Mapping mapping =
+                map("INGRESOS\nFecha;Valor\n13/03/2026;50\n\nGASTOS DE MARZO\nFecha;Valor\n14/03/2026;8", BANK);
+
+        assertThat(booked(mapping.with(Answers.NONE.with("amounts", "SUBTITLES"))))
+                .isEqualTo("50/8");
+    }
+
+    @Test
+    void distinctionsAndAmountsOutsideTheFieldsAreNamed() {
+        AccountingFileReader file = read(
+                "Fecha;Valor;Sede;Importe\n13/03/2026;-5;Centro;700\n14/03/2026;-7;Centro;\n15/03/2026;-9;Norte;",
+                BANK);
+
+        assertThat(UnusedContent.of(file.sheet())
+                        .map(it -> it.text().arguments().get(1).key()))
+                .containsExactly("700", "Norte (9); Centro (12)");
     }
 
     @Test
