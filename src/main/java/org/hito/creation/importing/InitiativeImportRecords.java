@@ -22,7 +22,7 @@ class InitiativeImportRecords implements RecordDeclaration {
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("arrival", "creation_arrival")
                 .notCompared(
-                        "the imported answers and earlier minutes of an initiative that was brought in",
+                        "the imported answers and earlier minutes of an initiative that was brought in, and which of its milestones were not documented",
                         "They were made outside Hito. The initiative and its milestones are compared.")
                 .parts("creation_arrival_milestone", "creation_arrival_import")
                 .readableBy(READERS)

@@ -112,6 +112,7 @@ final class AccountingColumns {
                         && AccountingField.AMOUNTS.stream().skip(1).noneMatch(this::has);
             case DAY -> NameNormaliser.of(heading).startsWith("fecha ");
             case CURRENCY -> values(column).allMatch(CURRENCY_CODE.asMatchPredicate());
+            case DEBIT, CREDIT -> named && AccountingField.AMOUNTS.stream().noneMatch(this::has);
             case EXPENSE -> named && has(AccountingField.INCOME);
             case CONTRIBUTOR -> named && has(AccountingField.PAYEE) && has(AccountingField.PURPOSE);
             default -> named;

@@ -98,6 +98,9 @@ final class AccountingOutcome {
         List<ImportWarning> warnings = new ArrayList<>(upload.mapping().warnings(texts));
         Stream.of(
                         file.remarks().stream(),
+                        OddRows.among(
+                                file.rows(),
+                                written.added().stream().map(ReportedRow::row).collect(Collectors.toSet())),
                         UnusedContent.of(file.sheet()),
                         written.annulledRemark().stream(),
                         checks.stream().filter(it -> !it.agrees()).map(FileCheck::remark),

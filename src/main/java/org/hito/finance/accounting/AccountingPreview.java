@@ -31,7 +31,10 @@ public record AccountingPreview(AccountingReport report, List<Question> question
             "DATES_SWAPPED",
             "SCALED",
             UnusedContent.GROUPS,
-            UnusedContent.AMOUNTS);
+            UnusedContent.AMOUNTS,
+            UnusedContent.COMMENTS,
+            OddRows.REPEATED,
+            OddRows.TINY);
 
     /** Warnings whose subject has a part of the page to itself. */
     private static final Set<String> SHOWN_ELSEWHERE = Set.of(

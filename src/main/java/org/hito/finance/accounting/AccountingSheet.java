@@ -26,8 +26,7 @@ final class AccountingSheet {
     private final List<RunningBalance> running;
 
     AccountingSheet(MappedSheet sheet, AccountingSchema schema) {
-        if (sheet.sheet().lines().size() > AccountingFileReader.MAX_ROWS
-                || sheet.sheet().skipped().size() > AccountingFileReader.MAX_ROWS) {
+        if (sheet.sheet().lines().size() > AccountingFileReader.MAX_ROWS) {
             throw new TooLarge("problem.accounting-rows", AccountingFileReader.MAX_ROWS);
         }
         cells = new RowCells(sheet, schema);

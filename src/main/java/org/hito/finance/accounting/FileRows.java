@@ -40,8 +40,11 @@ final class FileRows {
                 .min()
                 .orElse(Integer.MAX_VALUE);
         Map<Sheet.Line, Role> roles = new TreeMap<>(Comparator.comparingInt(Sheet.Line::number));
-        Stream.concat(table.lines().stream(), table.skipped().stream())
-                .filter(it -> it.number() > table.headingRow())
+        Stream.concat(
+                        table.lines().stream(),
+                        table.skipped().stream()
+                                .filter(it -> it.number() > table.headingRow())
+                                .limit(AccountingFileReader.MAX_ROWS))
                 .forEach(it -> roles.put(it, it.number() >= otherTable ? Role.OTHER_TABLE : role(it)));
         negativeExpenses = roles.entrySet().stream()
                         .filter(it -> it.getValue() == Role.ENTRY)

@@ -33,6 +33,7 @@ final class FileTitles {
     FileTitles(Sheet sheet) {
         lines = sheet.skipped().stream()
                 .filter(it -> it.number() < sheet.headingRow())
+                .limit(Sheet.MOST_TITLES)
                 .toList();
         text = lines.stream().flatMap(it -> it.cells().stream()).collect(Collectors.joining(" "));
         period = period(text);

@@ -29,6 +29,8 @@ final class RememberedAnswers {
     /** The answer that says that others were remembered. */
     static final String KEY = "remembered";
 
+    private static final String UNDECIDED = RowSelection.UNDECIDED;
+    private static final String COLUMN = "column";
     private static final String ROW = "row#";
     private static final String VALUE = "value#";
 
@@ -60,17 +62,19 @@ final class RememberedAnswers {
         // Columns that the API only assumed are asked about again.
         boolean assumed =
                 mapping.openQuestions().stream().anyMatch(it -> it.key().startsWith(ColumnChoice.key("")));
-        return assumed ? new Answers(kept) : new Answers(kept).with(columns(mapped));
+        return assumed ? new Answers(kept) : new Answers(kept).with(columns(mapping));
     }
 
-    /** An empty column says nothing about the next file. */
-    private static Answers columns(MappedSheet mapped) {
+    /** A column that Hito did not propose may only have been empty, so it is considered again in the next file. */
+    private static Answers columns(Mapping mapping) {
+        MappedSheet mapped = mapping.sheet();
+        List<@Nullable String> proposed =
+                mapping.schema().proposeColumns(mapped.target(), mapped.sheet(), Answers.NONE);
         Map<String, String> columns = new HashMap<>();
         List<@Nullable String> fields = mapped.fieldKeys();
         for (int column = 0; column < fields.size(); column++) {
-            if (fields.get(column) != null || mapped.unusedColumns().contains(column)) {
-                columns.put(mapped.answerKey("column", Sheet.letter(column)), Objects.toString(fields.get(column), ""));
-            }
+            String key = mapped.answerKey(COLUMN, Sheet.letter(column));
+            columns.put(key, Objects.toString(fields.get(column), proposed.get(column) == null ? UNDECIDED : ""));
         }
         mapped.settledColumnQuestions().forEach(it -> columns.put(it, ColumnChoice.ASSIGNED));
         return new Answers(columns);
@@ -100,8 +104,8 @@ final class RememberedAnswers {
     /** The answers that the mapping already has come first, and so does what the file settles itself. */
     static Answers applyTo(Mapping mapping, Answers memory) {
         Answers given = mapping.answers();
-        Mapping withColumns =
-                mapping.with(memory.only(it -> it.startsWith("column")).with(given));
+        Mapping withColumns = mapping.with(memory.only(it -> it.startsWith(COLUMN) && !UNDECIDED.equals(memory.get(it)))
+                .with(given));
         if (!withColumns.problems().isEmpty()) {
             return given;
         }
@@ -129,7 +133,7 @@ final class RememberedAnswers {
 
     private static String choice(RowGroups groups, Answers memory) {
         if (groups.distinct().stream().anyMatch(it -> memory.get(valueKey(groups, it)) == null)) {
-            return RowSelection.UNDECIDED;
+            return UNDECIDED;
         }
         String chosen = groups.distinct().stream()
                 .filter(it -> Boolean.parseBoolean(memory.get(valueKey(groups, it))))

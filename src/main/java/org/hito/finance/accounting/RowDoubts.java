@@ -27,6 +27,8 @@ final class RowDoubts {
     private static final Pattern REVERSAL = Pattern.compile(
             "\\b(rev|revers\\w*|anula\\w*|dev|devol\\w*|devuelt[oa]|rechaz\\w*|reintegro|refund\\w*|returned)\\b");
 
+    private static final Pattern CREDIT_NOTE = Pattern.compile("\\b(nota (de )?credito|credit note|nc ?\\d+)\\b");
+
     private final RowCells cells;
     private final Map<Integer, Question> questions = new TreeMap<>();
     private final Set<Integer> uncounted = new HashSet<>();
@@ -143,8 +145,12 @@ final class RowDoubts {
 
     private void checkReversal(FileRow row, List<FileRow> chosen, boolean reversedSign) {
         Sheet.Line line = row.line();
+        // A file that was declared to hold only expenses gives a credit note no sign.
+        boolean onlyExpenses = "SPENT".equals(cells.sheet().answers().get(AccountingSchema.AMOUNTS));
         boolean worded = REVERSAL.matcher(NameNormaliser.of(cells.text(line, AccountingField.CONCEPT)))
-                .find();
+                        .find()
+                || (onlyExpenses
+                        && CREDIT_NOTE.matcher(NameNormaliser.of(row.text())).find());
         boolean receipt = row.cash().net().signum() > 0;
         boolean anonymous = receipt
                 && cells.side(line) != EntrySide.INCOME
@@ -161,7 +167,7 @@ final class RowDoubts {
                         && it.day() != null
                         && !it.day().isAfter(day))
                 .min(Comparator.comparingInt(it -> Math.abs(it.number() - row.number())));
-        if (original.isPresent() || reversedSign || (worded && receipt)) {
+        if (original.isPresent() || reversedSign || (worded && (receipt || onlyExpenses))) {
             Question question = question(
                     row,
                     original.isPresent() ? "reversal" : "earlier-reversal",

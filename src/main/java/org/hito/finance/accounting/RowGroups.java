@@ -104,7 +104,8 @@ record RowGroups(String key, Message name, Kind kind, Map<Integer, String> value
             if (row.isEntry()) {
                 values.put(row.number(), value(own.isEmpty() ? above : own));
             }
-            if (!own.isEmpty()
+            if (kind != Kind.OTHER
+                    && !own.isEmpty()
                     && !own.equals(sheet.sheet().header().get(column))
                     && RowWording.of(own).isEmpty()) {
                 above = kind == Kind.ACCOUNT || (kind == Kind.COST_CENTRE && row.day() == null) ? own : "";
@@ -179,13 +180,13 @@ record RowGroups(String key, Message name, Kind kind, Map<Integer, String> value
 
     /** Whether both make the same groups, as an account's code and its name do. */
     boolean mirrors(RowGroups other) {
+        if (kind != other.kind || kind == Kind.OTHER) {
+            return false;
+        }
         long pairs = values.entrySet().stream()
                 .map(it -> it.getValue() + "\n" + other.values.get(it.getKey()))
                 .distinct()
                 .count();
-        return kind == other.kind
-                && kind != Kind.OTHER
-                && pairs == distinct().size()
-                && pairs == other.distinct().size();
+        return pairs == distinct().size() && pairs == other.distinct().size();
     }
 }

@@ -1,25 +1,29 @@
 package org.hito.finance.accounting;
 
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.LinkedHashMap;
-import java.util.Comparator;
-import org.hito.finance.ledger.Spendings;
-import org.hito.spreadsheet.value.NumberColumn;
-import java.util.List;
-import java.util.Optional;
+import org.hito.spreadsheet.mapping.RowRanges;
 import java.math.BigDecimal;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
-import org.hito.spreadsheet.mapping.MappedSheet;
 import java.util.stream.Stream;
+import org.hito.finance.ledger.Spendings;
+import org.hito.platform.NameNormaliser;
+import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.Remark;
 import org.hito.spreadsheet.table.Cell;
+import org.hito.spreadsheet.table.Sheet;
+import org.hito.spreadsheet.value.NumberColumn;
+import org.jspecify.annotations.Nullable;
 
 /** Says what an accounting file holds beside its fields, so that a person can see a distinction or an amount that no rule knows. */
 final class UnusedContent {
 
     static final String GROUPS = "UNUSED_GROUPS";
+    static final String COMMENTS = "CELL_COMMENT";
     static final String AMOUNTS = "UNUSED_AMOUNTS";
 
     private static final int MAX_COLUMNS = 3;
@@ -32,7 +36,7 @@ final class UnusedContent {
                 .filter(it -> sheet.leftOut(it).isEmpty())
                 .toList();
         return Stream.concat(
-                amounts(sheet.cells().sheet()),
+                Stream.concat(comments(rows), amounts(sheet.cells().sheet())),
                 sheet.selection().groups().stream()
                         .filter(it -> it.unused()
                                 && it.kind() == RowGroups.Kind.OTHER
@@ -42,17 +46,31 @@ final class UnusedContent {
                         .limit(MAX_COLUMNS));
     }
 
+    private static Stream<Remark> comments(List<FileRow> rows) {
+        List<FileRow> commented =
+                rows.stream().filter(it -> it.line().commented()).toList();
+        List<Integer> numbers = commented.stream().map(FileRow::number).toList();
+        return commented.isEmpty()
+                ? Stream.empty()
+                : Stream.of(Remark.of(
+                                COMMENTS,
+                                Message.of(
+                                        "accounting.warning.comments",
+                                        RowRanges.of(numbers),
+                                        CashTotal.print(CashTotal.of(commented).gross())))
+                        .inRows(numbers));
+    }
+
     /** The rarest values come first, because they are the exceptions. */
     private static Optional<Remark> groups(RowGroups column, List<FileRow> rows) {
         Map<String, List<FileRow>> byValue =
                 rows.stream().collect(Collectors.groupingBy(column::of, LinkedHashMap::new, Collectors.toList()));
         List<String> values = byValue.entrySet().stream()
-                .filter(it -> it.getKey().chars().anyMatch(Character::isLetter))
                 .sorted(Comparator.comparingInt(it -> it.getValue().size()))
-                .map(it -> it.getKey() + " ("
+                .map(it -> (it.getKey().equals(RowGroups.BLANK) ? "—" : it.getKey()) + " ("
                         + CashTotal.print(CashTotal.of(it.getValue()).gross()) + ")")
                 .toList();
-        if (byValue.size() < 2 || values.isEmpty()) {
+        if (byValue.size() < 2 || String.join("", byValue.keySet()).chars().noneMatch(Character::isLetter)) {
             return Optional.empty();
         }
         String listed = values.stream()
@@ -64,21 +82,19 @@ final class UnusedContent {
     /** Such as the second of two tables that stand side by side. */
     private static Stream<Remark> amounts(MappedSheet sheet) {
         List<@Nullable String> recognised = sheet.target().recognise(sheet.sheet());
+        List<Sheet.Line> lines = sheet.sheet().lines().stream()
+                .filter(it -> RowWording.of(it).isEmpty())
+                .toList();
         return sheet.unusedColumns().stream()
-                .filter(column -> AccountingField.AMOUNTS.stream()
-                        .anyMatch(it -> it.name().equals(recognised.get(column))))
                 .flatMap(column -> {
-                    List<Cell> cells = sheet.sheet().lines().stream()
-                            .filter(it -> RowWording.of(it).isEmpty())
-                            .map(it -> it.typed(column))
-                            .toList();
-                    NumberColumn numbers = NumberColumn.of(cells, null);
-                    return cells.stream()
-                            .flatMap(it -> Stream.ofNullable(
-                                    numbers.read(it, Spendings.CURRENCY).value()))
-                            .map(BigDecimal::abs)
+                    List<BigDecimal> values =
+                            numbers(lines.stream().map(it -> it.typed(column)).toList());
+                    boolean money = AccountingField.AMOUNTS.stream()
+                                    .anyMatch(it -> it.name().equals(recognised.get(column)))
+                            || looksLikeMoney(sheet.sheet().header().get(column), values);
+                    return values.stream()
                             .reduce(BigDecimal::add)
-                            .filter(it -> it.signum() > 0)
+                            .filter(it -> money)
                             .map(it -> Remark.of(
                                             AMOUNTS,
                                             Message.of(
@@ -87,6 +103,29 @@ final class UnusedContent {
                                                     CashTotal.print(it)))
                                     .inColumns(List.of(column)))
                             .stream();
-                });
+                })
+                .limit(MAX_COLUMNS);
+    }
+
+    /** Without their signs, and without zeros. */
+    private static List<BigDecimal> numbers(List<Cell> cells) {
+        NumberColumn reader = NumberColumn.of(cells, null);
+        return cells.stream()
+                .flatMap(it ->
+                        Stream.ofNullable(reader.read(it, Spendings.CURRENCY).value()))
+                .map(BigDecimal::abs)
+                .filter(it -> it.signum() > 0)
+                .toList();
+    }
+
+    /** Most amounts in pesos end in two zeros, and few codes do. */
+    private static boolean looksLikeMoney(String heading, List<BigDecimal> values) {
+        return RowGroups.Kind.of(heading) == RowGroups.Kind.OTHER
+                && !NameNormaliser.of(heading).matches(".*\\b(saldo|balance)\\b.*")
+                && 2
+                                * values.stream()
+                                        .filter(it -> it.stripTrailingZeros().scale() <= -2)
+                                        .count()
+                        > values.size();
     }
 }

@@ -98,6 +98,9 @@ class ContributionRecords implements RecordDeclaration {
                                 .matching("it.purpose", Searchable.ORGANISATION)
                                 .noting("o.name"))
                         .parts("contribution_movement", "contribution_change", "resource_plan")
+                        .notCompared(
+                                "voucher numbers, and what an accounting import remembers, with the day up to which it compared",
+                                "They come from a file that Hito does not keep. The entries are compared.")
                         .refersTo("project", Annulments.notAnnulled(Contribution.TYPE, "it.id"))
                         .readableBy(TEAM)
                         .events(

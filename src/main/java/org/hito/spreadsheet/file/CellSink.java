@@ -29,5 +29,8 @@ interface CellSink {
     /** Marks the row as struck out, if the cell that was just received has a value. */
     default void strikeOut(int row, int column) {}
 
+    /** Called before the cells of the sheet are received. */
+    default void comment(int row) {}
+
     default void hideColumns(int first, int last) {}
 }

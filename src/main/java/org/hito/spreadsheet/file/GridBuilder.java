@@ -1,5 +1,6 @@
 package org.hito.spreadsheet.file;
 
+import java.util.HashSet;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -40,6 +41,7 @@ final class GridBuilder implements CellSink {
     private final Map<IgnoredPart.Kind, Set<Integer>> remarks = new EnumMap<>(IgnoredPart.Kind.class);
     private final List<Cell> openCells = new ArrayList<>();
     private final List<IgnoredPart> aboutSheet = new ArrayList<>();
+    private final Set<Integer> commentedRows = new HashSet<>();
     private int openRow = -1;
     private boolean openRowStruckOut;
 
@@ -120,6 +122,13 @@ final class GridBuilder implements CellSink {
     @Override
     public void hideColumns(int first, int last) {
         hiddenColumns.set(Math.min(first, COLUMNS), Math.min(last + 1, COLUMNS));
+    }
+
+    @Override
+    public void comment(int row) {
+        if (commentedRows.add(row)) {
+            book.countObject();
+        }
     }
 
     @Override
@@ -205,7 +214,7 @@ final class GridBuilder implements CellSink {
                 book.countCharacters(
                         openCells.stream().mapToInt(it -> it.text().length()).sum());
             }
-            rows.put(openRow, Sheet.Line.of(openRow + 1, openCells, openRowStruckOut));
+            rows.put(openRow, Sheet.Line.of(openRow + 1, openCells, openRowStruckOut, commentedRows.contains(openRow)));
             openCells.clear();
         }
         openRow = -1;

@@ -1,5 +1,8 @@
 package org.hito.spreadsheet.file;
 
+import java.util.HashSet;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.Objects;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -38,6 +41,7 @@ final class XlsxParser {
     private final Map<String, String> pathsById = new HashMap<>();
     private final Map<String, String> pathsByType = new HashMap<>();
     private final Map<String, CellSink> sheetsByPath = new LinkedHashMap<>();
+    private final Set<String> commentParts = new HashSet<>();
     private int fonts;
     private boolean from1904;
 
@@ -89,7 +93,31 @@ final class XlsxParser {
         });
         for (var sheet : sheetsByPath.entrySet()) {
             row = -1;
+            readComments(sheet.getKey(), sheet.getValue());
             XmlPart.read(zip, sheet.getKey(), book, xml -> sheet(xml, sheet.getValue()));
+        }
+    }
+
+    private void readComments(String sheet, CellSink grid) throws IOException, XMLStreamException {
+        String relationships = ExcelPackage.relationships(sheet);
+        if (ExcelPackage.entry(zip, relationships) == null) {
+            return;
+        }
+        AtomicReference<String> comments = new AtomicReference<>("");
+        XmlPart.read(zip, relationships, book, xml -> {
+            if (xml.attribute("Type").endsWith("/comments")) {
+                comments.set(ExcelPackage.resolve(sheet, xml.attribute("Target")));
+            }
+        });
+        String path = Objects.requireNonNull(comments.get());
+        // Each part is read once, however many sheets point to it.
+        if (commentParts.add(path) && ExcelPackage.entry(zip, path) != null) {
+            XmlPart.read(zip, path, book, xml -> {
+                Matcher address = ADDRESS.matcher(xml.attribute("ref"));
+                if (address.matches()) {
+                    grid.comment(Integer.parseInt(address.group().substring(address.end(1))) - 1);
+                }
+            });
         }
     }
 

@@ -50,12 +50,14 @@ public record Sheet(
         private final byte[] types;
 
         private final boolean struckOut;
+        private final boolean commented;
 
         public Line(int number, List<String> cells) {
-            this(number, cells.stream().map(Cell::of).toArray(Cell[]::new), false);
+            this(number, cells.stream().map(Cell::of).toArray(Cell[]::new), false, false);
         }
 
-        private Line(int number, Cell[] cells, boolean struckOut) {
+        private Line(int number, Cell[] cells, boolean struckOut, boolean commented) {
+            this.commented = commented;
             this.struckOut = struckOut;
             this.number = number;
             StringBuilder joined = new StringBuilder();
@@ -80,16 +82,21 @@ public record Sheet(
         }
 
         public static Line of(int number, List<Cell> cells) {
-            return of(number, cells, false);
+            return of(number, cells, false, false);
         }
 
-        public static Line of(int number, List<Cell> cells, boolean struckOut) {
-            return new Line(number, cells.toArray(Cell[]::new), struckOut);
+        public static Line of(int number, List<Cell> cells, boolean struckOut, boolean commented) {
+            return new Line(number, cells.toArray(Cell[]::new), struckOut, commented);
         }
 
         /** Whether the font of any cell with a value is struck through. */
         public boolean struckOut() {
             return struckOut;
+        }
+
+        /** Whether one of its cells has a comment. Only XLSX files tell. */
+        public boolean commented() {
+            return commented;
         }
 
         /** The row number that a spreadsheet program shows, counted from 1. */
@@ -163,7 +170,8 @@ public record Sheet(
                     IntStream.range(0, width())
                             .mapToObj(it -> columns.test(it) ? stored(it) : Cell.EMPTY)
                             .toList(),
-                    struckOut);
+                    struckOut,
+                    commented);
         }
 
         public List<String> cells() {
@@ -198,6 +206,7 @@ public record Sheet(
             return other instanceof Line line
                     && number == line.number
                     && struckOut == line.struckOut
+                    && commented == line.commented
                     && texts.equals(line.texts)
                     && Arrays.equals(ends, line.ends)
                     && Arrays.equals(types, line.types);

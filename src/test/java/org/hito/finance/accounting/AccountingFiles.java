@@ -10,6 +10,7 @@ import org.hito.spreadsheet.file.SheetReader;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.Mapping;
 import org.hito.spreadsheet.mapping.Question;
+import org.hito.spreadsheet.table.Workbook;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.support.ResourceBundleMessageSource;
@@ -44,7 +45,11 @@ final class AccountingFiles {
     private AccountingFiles() {}
 
     static Mapping map(String text, Map<String, String> answers) {
-        return Mapping.of(SCHEMA, List.of(new SheetReader().paste(text)), new Answers(answers));
+        return map(new SheetReader().paste(text), answers);
+    }
+
+    static Mapping map(Workbook file, Map<String, String> answers) {
+        return Mapping.of(SCHEMA, List.of(file), new Answers(answers));
     }
 
     static AccountingFileReader read(String text) {

@@ -1,5 +1,10 @@
 package org.hito.finance.accounting;
 
+import org.hito.spreadsheet.file.SheetReader;
+import java.io.IOException;
+import java.io.ByteArrayOutputStream;
+import org.dhatim.fastexcel.Worksheet;
+import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.hito.finance.accounting.AccountingFiles.BANK;
 import static org.hito.finance.accounting.AccountingFiles.SOURCES;
@@ -9,8 +14,10 @@ import static org.hito.finance.accounting.AccountingFiles.openQuestions;
 import static org.hito.finance.accounting.AccountingFiles.read;
 
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.dhatim.fastexcel.Workbook;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.Mapping;
 import org.hito.spreadsheet.mapping.Question;
@@ -133,7 +140,7 @@ class AccountingSheetTest {
     @Test
     void distinctionsAndAmountsOutsideTheFieldsAreNamed() {
         AccountingFileReader file = read(
-                "Fecha;Valor;Sede;Importe\n13/03/2026;-5;Centro;700\n14/03/2026;-7;Centro;\n15/03/2026;-9;Norte;",
+                "Fecha;Valor;Sede;Abonado\n13/03/2026;-5;Centro;700\n14/03/2026;-7;Centro;\n15/03/2026;-9;Norte;",
                 BANK);
 
         assertThat(UnusedContent.of(file.sheet())
@@ -142,11 +149,58 @@ class AccountingSheetTest {
     }
 
     @Test
+    void aRepeatedVoucherAndATinyExpenseAreNamed() {
+        AccountingFileReader file = read(
+                "Fecha;Comprobante;Gasto\n13/03/2026;CE-5;410000\n13/03/2026;CE-5;410000\n14/03/2026;CE-6;85,5", BANK);
+
+        assertThat(OddRows.among(file.rows(), Set.of(2, 3, 4)).map(it -> it.code() + it.rows()))
+                .containsExactly("REPEATED_VOUCHER[3]", "SMALL_AMOUNT[4]");
+    }
+
+    @Test
+    void aCreditNoteAmongUnsignedExpensesIsAskedAbout() {
+        Mapping mapping = map("Fecha;Concepto;Valor\n13/03/2026;Factura;50\n14/03/2026;Nota crédito;8", BANK)
+                .with(Answers.NONE.with("amounts", "SPENT"));
+
+        assertThat(openQuestions(mapping)).extracting(Question::key).containsExactly("row.3");
+    }
+
+    @Test
+    void mergedStruckOutAndCommentedCellsAreNoticed() throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (Workbook workbook = new Workbook(bytes, "Hito", "1.0")) {
+            Worksheet sheet = workbook.newWorksheet("Pagos");
+            sheet.value(0, 0, "Fecha");
+            sheet.value(0, 1, "Gasto");
+            IntStream.rangeClosed(1, 4).forEach(it -> sheet.value(it, 0, "13/03/2026"));
+            Map.of(1, 50, 3, 7, 4, 9).forEach((row, amount) -> sheet.value(row, 1, amount));
+            sheet.range(1, 1, 2, 1).merge();
+            sheet.style(3, 1).strikethrough().set();
+            sheet.comment(4, 1, "No se pagó");
+        }
+        Mapping mapping = map(new SheetReader().open("pagos.xlsx", bytes.toByteArray()), BANK);
+
+        assertThat(openQuestions(mapping)).extracting(Question::key).containsExactly("row.3", "row.4");
+        assertThat(booked(mapping)).isEqualTo("0/59");
+        assertThat(UnusedContent.of(read(mapping).sheet()).map(it -> it.code() + it.rows()))
+                .containsExactly("CELL_COMMENT[5]");
+    }
+
+    @Test
     void aColumnThatTheCallerAssignsReplacesAGuess() {
         Mapping mapping = map("Fecha;Nota;Asunto;Valor\n13/03/2026;Urgente;Giro;50", BANK)
                 .with(Answers.NONE.with("column.C", "CONCEPT"));
 
         assertThat(read(mapping).rows()).extracting(it -> it.values().concept()).containsExactly("Giro");
+    }
+
+    @Test
+    void aColumnThatHadOnlyZerosCountsInTheNextFile() {
+        Mapping first = map("Fecha;Valor;Anulado\n13/03/2026;-5;0", BANK);
+        Mapping second = map("Fecha;Valor;Anulado\n13/04/2026;-7;0\n14/04/2026;-9;1", Map.of());
+
+        assertThat(booked(second.with(RememberedAnswers.applyTo(second, RememberedAnswers.of(first, read(first))))))
+                .isEqualTo("0/7");
     }
 
     @Test

@@ -1,0 +1,59 @@
+package org.hito.finance.accounting;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.finance.ledger.Movement;
+import org.hito.finance.ledger.Spendings;
+import org.hito.spreadsheet.mapping.Message;
+import org.hito.spreadsheet.mapping.Remark;
+import org.hito.spreadsheet.mapping.RowRanges;
+
+/** Warns about new rows that stand out from the rest of their file. They are recorded unless somebody leaves them out. */
+final class OddRows {
+
+    static final String REPEATED = "REPEATED_VOUCHER";
+    static final String TINY = "SMALL_AMOUNT";
+
+    private static final BigDecimal THOUSAND = BigDecimal.valueOf(1_000);
+
+    private OddRows() {}
+
+    /** @param added the numbers of the new rows */
+    static Stream<Remark> among(List<AccountingRow> rows, Set<Integer> added) {
+        return Stream.concat(remark(REPEATED, repeated(rows), added), remark(TINY, tiny(rows), added));
+    }
+
+    private static Stream<AccountingRow> repeated(List<AccountingRow> rows) {
+        return rows.stream()
+                .filter(it -> !it.origin().voucher().isEmpty())
+                .collect(Collectors.groupingBy(it -> List.of(it.origin().voucher(), it.values())))
+                .values()
+                .stream()
+                .flatMap(it -> it.stream().skip(1));
+    }
+
+    /** A spreadsheet in another language stores "85.500" as 85.5. */
+    private static Stream<AccountingRow> tiny(List<AccountingRow> rows) {
+        List<AccountingRow> expenses = rows.stream()
+                .filter(it -> it.values().kind() == Movement.Kind.SPENT
+                        && it.values().currency().equals(Spendings.CURRENCY))
+                .toList();
+        BigDecimal largest = expenses.stream().map(it -> it.values().amount()).reduce(BigDecimal.ZERO, BigDecimal::max);
+        return expenses.stream()
+                .filter(it -> it.values().amount().compareTo(THOUSAND.min(largest.movePointLeft(3))) < 0);
+    }
+
+    private static Stream<Remark> remark(String code, Stream<AccountingRow> found, Set<Integer> added) {
+        List<Integer> numbers = found.map(AccountingRow::number)
+                .filter(added::contains)
+                .sorted()
+                .toList();
+        return numbers.isEmpty()
+                ? Stream.empty()
+                : Stream.of(Remark.of(code, Message.of("accounting.warning." + code, RowRanges.of(numbers)))
+                        .inRows(numbers));
+    }
+}
