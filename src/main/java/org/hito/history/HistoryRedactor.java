@@ -107,6 +107,14 @@ class HistoryRedactor {
             "chosen",
             "objection");
 
+    /** Correcting an import recalls its open confirmation, with the same reason. */
+    private static final Set<String> RECALLS = Set.of(
+            "council.question-taken-back",
+            "initiative.earlier-launch-corrected",
+            "initiative.earlier-milestone-corrected",
+            "initiative.earlier-milestone-open",
+            "initiative.standing-corrected");
+
     private static final Set<String> GROUNDS = Set.of("grounds");
     private static final Set<String> REPEATED = Set.of("values");
     private static final Set<String> SECRET_VOTES = Set.of("secretVotes", "secretGrounds");
@@ -251,7 +259,7 @@ class HistoryRedactor {
 
         /** Why a submission was taken back says something about its content. */
         private static boolean isRecall(HistoryEntry entry) {
-            return entry.event().endsWith("-recalled") || entry.event().equals("council.question-taken-back");
+            return entry.event().endsWith("-recalled") || RECALLS.contains(entry.event());
         }
 
         /** The name of a file often says who paid, or who was paid. */

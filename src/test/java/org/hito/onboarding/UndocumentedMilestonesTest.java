@@ -1,5 +1,7 @@
 package org.hito.onboarding;
 
+import java.util.UUID;
+import org.springframework.test.web.servlet.request.MockMvcRequestBuilders;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.LocalDate;
@@ -7,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.testing.Answer;
 import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
@@ -79,6 +82,44 @@ class UndocumentedMilestonesTest {
                     .containsOnly(undocumented);
             assertThat(scene.differences()).isEmpty();
         }
+    }
+
+    @Test
+    void aRecusedMemberDoesNotReadWhyACorrectionRecalledTheVote() {
+        Stage stage = arrive();
+        UUID member = scene.creation.chair(stage);
+        String home = "/initiatives/" + stage.initiative();
+        String reason = "Faltaba revisar un acta";
+        scene.api.call(
+                200,
+                member,
+                "POST /api/rounds/" + scene.creation.openRound(stage).id() + "/recusals",
+                Map.of("grounds", "Tengo un interés"));
+
+        scene.money.post(
+                200,
+                "/api" + home + "/arrival/correction",
+                Map.of(
+                        "data",
+                        Map.of(
+                                "phase",
+                                "OPERATING",
+                                "undocumented",
+                                true,
+                                "decidedM4",
+                                day.minusDays(1),
+                                "decidedByM4",
+                                "Junta",
+                                "grounds",
+                                reason)));
+
+        assertThat(scene.money.page(home + "/history")).contains(reason);
+        assertThat(Answer.of(
+                        scene.api.mvc(),
+                        200,
+                        MockMvcRequestBuilders.get(home + "/history")
+                                .with(scene.api.as().visitor(member))))
+                .doesNotContain(reason, "{grounds}");
     }
 
     @Test
