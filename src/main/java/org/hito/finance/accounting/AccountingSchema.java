@@ -1,11 +1,11 @@
 package org.hito.finance.accounting;
 
-import java.util.NavigableMap;
-import java.util.TreeMap;
-import java.util.Optional;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.hito.finance.ledger.Spendings;
 import org.hito.spreadsheet.mapping.Answers;

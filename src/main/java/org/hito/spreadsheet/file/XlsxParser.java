@@ -1,16 +1,16 @@
 package org.hito.spreadsheet.file;
 
-import java.util.HashSet;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.Objects;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,10 +1,5 @@
 package org.hito.finance.accounting;
 
-import org.hito.spreadsheet.file.SheetReader;
-import java.io.IOException;
-import java.io.ByteArrayOutputStream;
-import org.dhatim.fastexcel.Worksheet;
-import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.hito.finance.accounting.AccountingFiles.BANK;
 import static org.hito.finance.accounting.AccountingFiles.SOURCES;
@@ -13,11 +8,16 @@ import static org.hito.finance.accounting.AccountingFiles.map;
 import static org.hito.finance.accounting.AccountingFiles.openQuestions;
 import static org.hito.finance.accounting.AccountingFiles.read;
 
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.dhatim.fastexcel.Workbook;
+import org.dhatim.fastexcel.Worksheet;
+import org.hito.spreadsheet.file.SheetReader;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.Mapping;
 import org.hito.spreadsheet.mapping.Question;
