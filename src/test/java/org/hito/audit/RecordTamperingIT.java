@@ -163,7 +163,7 @@ class RecordTamperingIT {
             contribution | contribution | evidence
             contribution_movement | receipt expense contribution | amount
             contribution_movement | receipt expense contribution | amount day concept payee evidence undone recorded_by recorded_at | told_by LIKE '%-contribution'
-            contribution_movement | contribution | day concept recorded_by | told_by NOT IN ('record-receipt', 'spend-contribution') AND NOT undone
+            contribution_movement | contribution | day concept recorded_by | told_by NOT IN ('record-receipt', 'spend-contribution', 'refund-contribution') AND NOT undone
             service_delivery | charge | recorded_by recorded_at organisation line notes evidence day price_amount price_currency price_pay_by written_off
             cluster_service | service | name line charging price currency description
             service_payment | payment | delivery amount day evidence recorded_by recorded_at
@@ -423,7 +423,9 @@ class RecordTamperingIT {
             operation_year | reported = reported + 1 | status = 'CLOSED' | operation-year quartersReported
             operation_founding | done_at = opened_at + interval '1 day' | done_at IS NULL OR done_at < opened_at + interval '1 second' | initiative foundedAt
             contribution_movement | payee = 'Constructora Amiga' | told_by = 'record-receipt' | receipt payee
-            contribution_movement | payee = 'Constructora Amiga' | told_by NOT IN ('record-receipt', 'spend-contribution') AND NOT undone | contribution receivedAs
+            contribution_movement | payee = 'Constructora Amiga' | told_by = 'refund-contribution' | receipt payee
+            contribution_movement | recorded_by = gen_random_uuid() | told_by = 'refund-contribution' | receipt actor
+            contribution_movement | payee = 'Constructora Amiga' | told_by NOT IN ('record-receipt', 'spend-contribution', 'refund-contribution') AND NOT undone | contribution receivedAs
             contribution_movement | contract_number = 'X-0' | kind = 'SPENT' | expense contractNumber
             contribution_movement | invoice_number = 'X-0' | kind = 'SPENT' | expense invoiceNumber
             contribution_movement | budget_line = 'X-0' | kind = 'SPENT' | expense budgetLine

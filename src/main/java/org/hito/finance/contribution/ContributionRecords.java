@@ -363,6 +363,7 @@ class ContributionRecords implements RecordDeclaration {
                                 "moved",
                                 "day",
                                 "concept",
+                                "payee",
                                 "documents",
                                 RECORDED,
                                 AUTHOR,
