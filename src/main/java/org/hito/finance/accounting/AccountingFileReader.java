@@ -14,7 +14,6 @@ import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.Question;
 import org.hito.spreadsheet.mapping.Remark;
-import org.hito.spreadsheet.mapping.RowRanges;
 import org.hito.spreadsheet.table.Sheet;
 import org.springframework.context.MessageSource;
 import org.springframework.util.StringUtils;
@@ -84,10 +83,8 @@ final class AccountingFileReader {
                 .map(FileRow::number)
                 .filter(data::contains)
                 .toList();
-        return numbers.isEmpty()
-                ? List.of()
-                : List.of(Remark.of("NOT_AN_ENTRY", Message.of("accounting.warning.left-out", RowRanges.of(numbers)))
-                        .inRows(numbers));
+        return Remark.aboutRows("NOT_AN_ENTRY", "accounting.warning.left-out", numbers).stream()
+                .toList();
     }
 
     private void read(FileRow row) {

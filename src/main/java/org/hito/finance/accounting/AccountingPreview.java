@@ -33,6 +33,7 @@ public record AccountingPreview(AccountingReport report, List<Question> question
             UnusedContent.GROUPS,
             UnusedContent.AMOUNTS,
             UnusedContent.COMMENTS,
+            UnusedContent.FOOTNOTE,
             OddRows.REPEATED,
             OddRows.TINY);
 
@@ -44,6 +45,7 @@ public record AccountingPreview(AccountingReport report, List<Question> question
             "NOT_AN_ENTRY",
             "ENTRY_ANNULLED",
             "TOTAL",
+            "FOOTNOTE",
             "REPEATED_HEADING");
 
     /** By currency and group. Groups without money are left out, except that of the new rows, and the sum of all comes last. */
@@ -71,6 +73,15 @@ public record AccountingPreview(AccountingReport report, List<Question> question
                                 .reversed())
                         .limit(LARGEST))
                 .toList();
+    }
+
+    /** The new rows that are not among the largest. */
+    public List<ConceptTotal> otherConcepts() {
+        List<ReportedRow> named = largest();
+        return ConceptTotal.of(report.with(RowOutcome.NEW).stream()
+                .filter(it -> !named.contains(it))
+                .map(AccountingPreview::values)
+                .toList());
     }
 
     private static EntryValues values(ReportedRow row) {

@@ -27,7 +27,7 @@ final class FileTitles {
     private static final Pattern YEAR = Pattern.compile("(?<![\\d.,-])20\\d{2}(?![\\d.,-])");
 
     private final List<Sheet.Line> lines;
-    private final String text;
+    private final @Nullable NamedCurrency currency;
     private final @Nullable DateRange period;
 
     FileTitles(Sheet sheet) {
@@ -35,8 +35,9 @@ final class FileTitles {
                 .filter(it -> it.number() < sheet.headingRow())
                 .limit(Sheet.MOST_TITLES)
                 .toList();
-        text = lines.stream().flatMap(it -> it.cells().stream()).collect(Collectors.joining(" "));
+        String text = lines.stream().flatMap(it -> it.cells().stream()).collect(Collectors.joining(" "));
         period = period(text);
+        currency = NamedCurrency.in(text);
     }
 
     private static @Nullable DateRange period(String text) {
@@ -86,7 +87,7 @@ final class FileTitles {
 
     @Nullable
     NamedCurrency currency() {
-        return NamedCurrency.in(text);
+        return currency;
     }
 
     /** Statements print their titles again on each page. */

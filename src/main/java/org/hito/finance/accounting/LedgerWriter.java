@@ -12,10 +12,8 @@ import org.hito.finance.accounting.AccountingReport.ReportedRow;
 import org.hito.finance.accounting.AccountingReport.RowOutcome;
 import org.hito.finance.ledger.EntryOrigins;
 import org.hito.finance.ledger.LedgerEntry;
-import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.Question;
 import org.hito.spreadsheet.mapping.Remark;
-import org.hito.spreadsheet.mapping.RowRanges;
 import org.springframework.context.MessageSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -40,9 +38,10 @@ class LedgerWriter {
             List<Question> doubts) {
 
         Optional<Remark> annulledRemark() {
-            return Optional.of(annulled).filter(it -> !it.isEmpty()).map(it -> Remark.of(
-                            "ENTRY_ANNULLED", Message.of("accounting.warning.annulled", RowRanges.of(it)))
-                    .inRows(it.stream().sorted().toList()));
+            return Remark.aboutRows(
+                    "ENTRY_ANNULLED",
+                    "accounting.warning.annulled",
+                    annulled.stream().sorted().toList());
         }
     }
 

@@ -3,19 +3,18 @@ package org.hito.finance.accounting;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.finance.ledger.Movement;
 import org.hito.finance.ledger.Spendings;
-import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.Remark;
-import org.hito.spreadsheet.mapping.RowRanges;
 
 /** Warns about new rows that stand out from the rest of their file. They are recorded unless somebody leaves them out. */
 final class OddRows {
 
     static final String REPEATED = "REPEATED_VOUCHER";
-    static final String TINY = "SMALL_AMOUNT";
+    static final String TINY = "SMALL_EXPENSE";
 
     private static final BigDecimal THOUSAND = BigDecimal.valueOf(1_000);
 
@@ -26,10 +25,21 @@ final class OddRows {
         return Stream.concat(remark(REPEATED, repeated(rows), added), remark(TINY, tiny(rows), added));
     }
 
+    /** One payment may be listed for each of its invoices, and one invoice when it is accrued and when it is paid. */
     private static Stream<AccountingRow> repeated(List<AccountingRow> rows) {
+        return Stream.concat(repeated(rows, it -> it.origin().voucher()), repeated(rows, it -> it.values()
+                        .invoiceNumber()))
+                .distinct();
+    }
+
+    private static Stream<AccountingRow> repeated(List<AccountingRow> rows, Function<AccountingRow, String> document) {
         return rows.stream()
-                .filter(it -> !it.origin().voucher().isEmpty())
-                .collect(Collectors.groupingBy(it -> List.of(it.origin().voucher(), it.values())))
+                .filter(it -> !document.apply(it).isEmpty())
+                .collect(Collectors.groupingBy(it -> List.of(
+                        document.apply(it),
+                        it.values().kind(),
+                        it.values().amount(),
+                        it.values().payee())))
                 .values()
                 .stream()
                 .flatMap(it -> it.stream().skip(1));
@@ -51,9 +61,6 @@ final class OddRows {
                 .filter(added::contains)
                 .sorted()
                 .toList();
-        return numbers.isEmpty()
-                ? Stream.empty()
-                : Stream.of(Remark.of(code, Message.of("accounting.warning." + code, RowRanges.of(numbers)))
-                        .inRows(numbers));
+        return Remark.aboutRows(code, "accounting.warning." + code, numbers).stream();
     }
 }

@@ -124,8 +124,11 @@ final class RememberedAnswers {
         List<RowGroups> asked = new ArrayList<>();
         for (RowGroups groups : sheet.selection().groups()) {
             if (Boolean.parseBoolean(memory.get(groups.key())) && asked.stream().noneMatch(groups::mirrors)) {
-                asked.add(groups);
-                rows.put(groups.key(), choice(groups, memory));
+                String choice = choice(groups, memory);
+                rows.put(groups.key(), choice);
+                if (choice.equals(UNDECIDED)) {
+                    asked.add(groups);
+                }
             }
         }
         return new Answers(rows).with(answered.answers()).with(KEY, true);

@@ -3,8 +3,8 @@ package org.hito.finance.accounting;
 import java.util.Objects;
 import org.hito.spreadsheet.mapping.MappedSheet;
 
-/** What a person says about one row of an accounting file, with the answer {@code row.<number>}. */
-enum RowDecision {
+/** What a person says about one row of an accounting file or a workbook, with the answer {@code row.<number>}. */
+public enum RowDecision {
     /** Hito decides, whatever it has remembered. */
     AUTO,
     LEAVE_OUT,
@@ -15,11 +15,11 @@ enum RowDecision {
 
     static final String KEY = "row";
 
-    static String key(MappedSheet sheet, int row) {
+    public static String key(MappedSheet sheet, int row) {
         return sheet.answerKey(KEY, String.valueOf(row));
     }
 
-    static RowDecision about(MappedSheet sheet, int row) {
+    public static RowDecision about(MappedSheet sheet, int row) {
         return Objects.requireNonNullElse(sheet.answers().get(key(sheet, row), RowDecision.class), AUTO);
     }
 

@@ -42,7 +42,9 @@ record RowGroups(String key, Message name, Kind kind, Map<Integer, String> value
         ACCOUNT(
                 "((cod|codigo|nombre|nro|no|numero) (de (la )?)?)?(cuenta|cta)(?! de cobro| destino)\\b.*|codigo contable|puc|auxiliar|(gl |ledger )?account\\b.*"),
         COST_CENTRE(
-                ".*\\b(centros? (de )?costos?|c ?costos?|ceco|cost cent(re|er))\\b.*|(iniciativa|initiative|cluster|unidad de negocio|dependencia|programa|area|fondo)\\b.*"),
+                ".*\\b(centros? (de )?costos?|c ?costos?|ceco|cost cent(re|er))\\b.*|(iniciativa|initiative|cluster)\\b.*"),
+        /** May divide the chamber or the initiative itself, so the API takes all its rows until it is answered. */
+        DIVISION("(unidad de negocio|dependencia|programa|area|fondo)\\b.*"),
         STATUS("(estado|status|situacion)\\b.*|(tipo|clase) (de )?(comprobante|doc|documento)|voucher type"),
         OTHER(".*");
 
@@ -72,7 +74,7 @@ record RowGroups(String key, Message name, Kind kind, Map<Integer, String> value
             }
         }
         found.removeIf(it -> it.values.values().stream().allMatch(BLANK::equals));
-        for (Kind kind : List.of(Kind.ACCOUNT, Kind.COST_CENTRE, Kind.OTHER)) {
+        for (Kind kind : List.of(Kind.ACCOUNT, Kind.COST_CENTRE, Kind.DIVISION, Kind.OTHER)) {
             if (kind == Kind.OTHER || found.stream().noneMatch(it -> it.kind == kind)) {
                 found.add(ofSections(cells, rows, kind));
             }
@@ -108,7 +110,7 @@ record RowGroups(String key, Message name, Kind kind, Map<Integer, String> value
                     && !own.isEmpty()
                     && !own.equals(sheet.sheet().header().get(column))
                     && RowWording.of(own).isEmpty()) {
-                above = kind == Kind.ACCOUNT || (kind == Kind.COST_CENTRE && row.day() == null) ? own : "";
+                above = kind == Kind.ACCOUNT || (kind != Kind.STATUS && row.day() == null) ? own : "";
             }
         }
         return new RowGroups(

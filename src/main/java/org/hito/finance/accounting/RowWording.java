@@ -9,11 +9,16 @@ import org.hito.spreadsheet.table.Sheet;
 /** The usual words for totals and balances. Other words are caught by the arithmetic of {@link RowDoubts} and {@link FileChecks}. */
 final class RowWording {
 
+    /** Tells "Saldo a 30 de junio" from the payment "Saldo a proveedor". */
+    private static final String POINT_IN_TIME =
+            "(\\d|la fecha|hoy|dia|corte|cierre|fin|inicio|ene|feb|mar|abr|may|jun|jul|ago|sep|oct|nov|dic)\\w*";
+
     private static final Pattern TOTAL = Pattern.compile("((sub ?|gran |grand )?total(es|s)?|sumas?)\\b.*");
     private static final Pattern OPENING =
             Pattern.compile("(saldos? (inicial|anterior)(es)?|(opening|beginning|previous) balance)\\b.*");
     private static final Pattern BALANCE = Pattern.compile(
-            "(saldos? (final(es)?|actual|al?|que)|nuevo saldo|(closing|ending) balance|balance (brought|carried|forward))\\b.*|saldos?|vienen?|van|pasan");
+            "(saldos? (final(es)?|actual|que|al?$|al? " + POINT_IN_TIME
+                    + ")|nuevo saldo|(closing|ending) balance|balance (brought|carried|forward))\\b.*|saldos?|vienen?|van|pasan");
 
     private RowWording() {}
 

@@ -13,20 +13,22 @@ import org.hito.platform.NameNormaliser;
 import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.Remark;
-import org.hito.spreadsheet.mapping.RowRanges;
 import org.hito.spreadsheet.table.Cell;
 import org.hito.spreadsheet.table.Sheet;
 import org.hito.spreadsheet.value.NumberColumn;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.StringUtils;
 
 /** Says what an accounting file holds beside its fields, so that a person can see a distinction or an amount that no rule knows. */
 final class UnusedContent {
 
     static final String GROUPS = "UNUSED_GROUPS";
     static final String COMMENTS = "CELL_COMMENT";
+    static final String FOOTNOTE = "NOTE_BELOW_TABLE";
     static final String AMOUNTS = "UNUSED_AMOUNTS";
 
     private static final int MAX_COLUMNS = 3;
+    private static final int MAX_FOOTNOTE = 300;
     private static final int MAX_VALUES = 4;
 
     private UnusedContent() {}
@@ -36,7 +38,11 @@ final class UnusedContent {
                 .filter(it -> sheet.leftOut(it).isEmpty())
                 .toList();
         return Stream.concat(
-                Stream.concat(comments(rows), amounts(sheet.cells().sheet())),
+                Stream.of(
+                                comments(rows),
+                                footnotes(sheet.rows().all()),
+                                amounts(sheet.cells().sheet()))
+                        .flatMap(it -> it),
                 sheet.selection().groups().stream()
                         .filter(it -> it.unused()
                                 && it.kind() == RowGroups.Kind.OTHER
@@ -47,18 +53,30 @@ final class UnusedContent {
     }
 
     private static Stream<Remark> comments(List<FileRow> rows) {
-        List<FileRow> commented =
-                rows.stream().filter(it -> it.line().commented()).toList();
-        List<Integer> numbers = commented.stream().map(FileRow::number).toList();
-        return commented.isEmpty()
+        List<Integer> numbers = rows.stream()
+                .filter(it -> it.line().commented())
+                .map(FileRow::number)
+                .toList();
+        return Remark.aboutRows(COMMENTS, "accounting.warning.comments", numbers).stream();
+    }
+
+    /** A note below the table may explain a colour or an asterisk. */
+    private static Stream<Remark> footnotes(List<FileRow> all) {
+        int lastEntry = all.stream()
+                .filter(FileRow::isEntry)
+                .mapToInt(FileRow::number)
+                .max()
+                .orElse(0);
+        List<FileRow> notes = all.stream()
+                .filter(it -> it.number() > lastEntry && it.role() == FileRow.Role.TEXT)
+                .toList();
+        String text = notes.stream().map(FileRow::text).collect(Collectors.joining(" / "));
+        return notes.isEmpty()
                 ? Stream.empty()
                 : Stream.of(Remark.of(
-                                COMMENTS,
-                                Message.of(
-                                        "accounting.warning.comments",
-                                        RowRanges.of(numbers),
-                                        CashTotal.print(CashTotal.of(commented).gross())))
-                        .inRows(numbers));
+                                FOOTNOTE,
+                                Message.of("accounting.warning.footnote", StringUtils.truncate(text, MAX_FOOTNOTE)))
+                        .inRows(notes.stream().map(FileRow::number).toList()));
     }
 
     /** The rarest values come first, because they are the exceptions. */

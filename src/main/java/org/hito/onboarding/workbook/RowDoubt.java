@@ -1,6 +1,7 @@
 package org.hito.onboarding.workbook;
 
 import java.util.List;
+import org.hito.finance.accounting.RowDecision;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.Question;
 import org.hito.spreadsheet.mapping.Remark;
@@ -13,8 +14,6 @@ import org.hito.spreadsheet.mapping.Remark;
  */
 record RowDoubt(WorkbookRow row, String code, Message reason, boolean certain) {
 
-    private static final String SKIP = "SKIP";
-
     static RowDoubt of(WorkbookRow row, String code, Object... arguments) {
         return new RowDoubt(row, code, Message.of("past.review." + code, arguments), false);
     }
@@ -24,17 +23,17 @@ record RowDoubt(WorkbookRow row, String code, Message reason, boolean certain) {
     }
 
     boolean leavesOut() {
-        return certain || SKIP.equals(question().answer());
+        return certain || RowDecision.about(row.mapped(), row.line().number()) == RowDecision.LEAVE_OUT;
     }
 
     Question question() {
-        String key = "keep." + row.sheetNumber() + "." + row.line().number();
+        String key = RowDecision.key(row.mapped(), row.line().number());
         return new Question(
                 key,
                 describe("past.review.question"),
                 List.of(
-                        new Question.Option(SKIP, Message.of("past.review.skip")),
-                        new Question.Option("IMPORT", Message.of("past.review.import"))),
+                        new Question.Option(RowDecision.LEAVE_OUT.name(), Message.of("past.review.skip")),
+                        new Question.Option(RowDecision.ENTRY.name(), Message.of("past.review.import"))),
                 row.mapped().answers().get(key),
                 remark(code, "past.review.assumed"));
     }

@@ -2,6 +2,7 @@ package org.hito.spreadsheet.mapping;
 
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.spreadsheet.table.IgnoredPart;
@@ -26,6 +27,20 @@ public record Remark(
 
     public static Remark of(String code, Message text) {
         return new Remark(code, text, null, List.of(), List.of(), null, List.of());
+    }
+
+    /** Empty without rows. The text gets their name, such as "Rows 6–8". */
+    public static Optional<Remark> aboutRows(String code, String key, List<Integer> numbers) {
+        return numbers.isEmpty()
+                ? Optional.empty()
+                : Optional.of(of(
+                                code,
+                                Message.of(
+                                        key,
+                                        Message.of(
+                                                numbers.size() == 1 ? "import.warning.row" : "import.warning.rows",
+                                                RowRanges.of(numbers))))
+                        .inRows(numbers));
     }
 
     /** Lists what the reader left out or repaired. Many rows of one kind become one remark. */

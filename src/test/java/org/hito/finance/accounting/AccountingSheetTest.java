@@ -1,6 +1,7 @@
 package org.hito.finance.accounting;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.hito.finance.accounting.AccountingFiles.BANK;
 import static org.hito.finance.accounting.AccountingFiles.SOURCES;
 import static org.hito.finance.accounting.AccountingFiles.booked;
@@ -154,7 +155,7 @@ class AccountingSheetTest {
                 "Fecha;Comprobante;Gasto\n13/03/2026;CE-5;410000\n13/03/2026;CE-5;410000\n14/03/2026;CE-6;85,5", BANK);
 
         assertThat(OddRows.among(file.rows(), Set.of(2, 3, 4)).map(it -> it.code() + it.rows()))
-                .containsExactly("REPEATED_VOUCHER[3]", "SMALL_AMOUNT[4]");
+                .containsExactly("REPEATED_VOUCHER[3]", "SMALL_EXPENSE[4]");
     }
 
     @Test
@@ -218,5 +219,62 @@ class AccountingSheetTest {
         assertThat(booked(longer)).isEqualTo("500/4");
         assertThat(openQuestions(withNewValue)).extracting(Question::key).containsExactly("rows.B");
         assertThat(booked(withNewValue)).isEqualTo("0/0");
+    }
+
+    @Test
+    void onePaymentThatIsListedForTwoInvoicesIsNamed() {
+        AccountingFileReader file = read(
+                "Fecha;Comprobante;Factura;Gasto\n13/03/2026;CE-5;F-1;4100\n13/03/2026;CE-5;F-2;4100\n14/03/2026;CE-6;F-3;4100",
+                BANK);
+
+        assertThat(OddRows.among(file.rows(), Set.of(2, 3, 4)).map(it -> it.code() + it.rows()))
+                .containsExactly("REPEATED_VOUCHER[3]");
+    }
+
+    @Test
+    void aNoteBelowTheTableIsQuoted() {
+        AccountingFileReader file = read("Fecha;Concepto;Gasto\n13/03/2026;Video;50\n\nEn amarillo: sin girar", BANK);
+
+        assertThat(UnusedContent.of(file.sheet()))
+                .singleElement()
+                .satisfies(it -> assertThat(it.text().in(AccountingFiles.TEXTS)).contains("En amarillo: sin girar"));
+    }
+
+    @Test
+    void theRarestConceptComesFirst() {
+        AccountingFileReader file =
+                read("Fecha;Concepto;Gasto\n13/03/2026;Taxi 1;50\n14/03/2026;TAXI 22;60\n15/03/2026;Traslado;7", BANK);
+
+        assertThat(ConceptTotal.of(
+                        file.rows().stream().map(AccountingRow::values).toList()))
+                .extracting(ConceptTotal::concept, ConceptTotal::rows, it -> it.amount()
+                        .intValue())
+                .containsExactly(tuple("Traslado", 1, 7), tuple("Taxi 1", 2, 110));
+    }
+
+    @Test
+    void severalAreasAreAskedAboutAndStayValid() {
+        Mapping mapping = map("Fecha;Área;Gasto\n13/03/2026;Comercial;50\n14/03/2026;Técnica;7", BANK);
+
+        assertThat(openQuestions(mapping)).extracting(Question::key).containsExactly("rows.B");
+        assertThat(booked(mapping)).isEqualTo("0/57");
+    }
+
+    @Test
+    void payingTheRestOfABillIsNoBalance() {
+        assertThat(booked(
+                        map("Fecha;Concepto;Gasto\n13/03/2026;Saldo a proveedor;50\n31/03/2026;Saldo a marzo;7", BANK)))
+                .isEqualTo("0/50");
+    }
+
+    @Test
+    void aNewValueInASecondColumnIsAskedAbout() {
+        Mapping first = map("Fecha;Área;Programa;Gasto\n13/03/2026;Clústeres;Cacao;50", BANK);
+        Mapping second = map("Fecha;Área;Programa;Gasto\n13/04/2026;Clústeres;Turismo;7", Map.of());
+
+        assertThat(openQuestions(
+                        second.with(RememberedAnswers.applyTo(second, RememberedAnswers.of(first, read(first))))))
+                .extracting(Question::key)
+                .containsExactly("rows.C");
     }
 }
