@@ -102,6 +102,9 @@ public class AccountingImports {
             memory.remember(upload, file, report);
         }
         return new AccountingPreview(
-                report, outcome.questions(), upload.mapping().answers());
+                report,
+                outcome.questions(),
+                upload.mapping().answers(),
+                file.sheet().cells().titles().text());
     }
 }

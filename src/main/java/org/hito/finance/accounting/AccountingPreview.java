@@ -19,7 +19,7 @@ import org.hito.spreadsheet.mapping.Question;
 import org.jspecify.annotations.Nullable;
 
 /** The report on an accounting file, with the questions that its page asks and the figures that lead it. */
-public record AccountingPreview(AccountingReport report, List<Question> questions, Answers answers) {
+public record AccountingPreview(AccountingReport report, List<Question> questions, Answers answers, String titles) {
 
     private static final int LARGEST = 3;
 
@@ -114,11 +114,6 @@ public record AccountingPreview(AccountingReport report, List<Question> question
 
     public boolean remembered() {
         return answers.get(RememberedAnswers.KEY) != null;
-    }
-
-    public boolean asksForTotal() {
-        return report.checks().isEmpty()
-                || answers.values().keySet().stream().anyMatch(it -> it.startsWith(AccountantsTotal.KEY + "."));
     }
 
     /** The answer that brings a row back. Null for a row without money. */

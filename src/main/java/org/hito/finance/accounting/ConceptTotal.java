@@ -4,7 +4,9 @@ import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hito.finance.ledger.Movement;
 import org.hito.platform.NameNormaliser;
 import org.springframework.util.StringUtils;
@@ -17,22 +19,29 @@ public record ConceptTotal(String concept, boolean receipt, int rows, BigDecimal
 
     private static final int MAX_CONCEPT = 70;
 
-    /** The rarest come first, because they are the exceptions, and among them the largest. */
+    /** Those with the most words that no other row has come first, because they are the exceptions. */
     static List<ConceptTotal> of(List<EntryValues> rows) {
+        Map<String, Long> uses = rows.stream()
+                .flatMap(it -> words(it.concept()))
+                .collect(Collectors.groupingBy(it -> it, Collectors.counting()));
         return rows.stream()
                 .collect(Collectors.groupingBy(
                         it -> List.of(
-                                it.kind(),
-                                it.currency(),
-                                NameNormaliser.of(it.concept().replaceAll("\\d", ""))),
+                                it.kind(), it.currency(), words(it.concept()).toList()),
                         LinkedHashMap::new,
                         Collectors.toList()))
                 .values()
                 .stream()
                 .map(ConceptTotal::sum)
-                .sorted(Comparator.comparingInt(ConceptTotal::rows)
+                .sorted(Comparator.comparingLong((ConceptTotal it) -> -words(it.concept)
+                                .filter(word -> uses.getOrDefault(word, 0L) == 1)
+                                .count())
                         .thenComparing(ConceptTotal::amount, Comparator.reverseOrder()))
                 .toList();
+    }
+
+    private static Stream<String> words(String concept) {
+        return Stream.of(NameNormaliser.of(concept.replaceAll("\\d", "")).split(" ", -1));
     }
 
     private static ConceptTotal sum(List<EntryValues> alike) {

@@ -27,6 +27,7 @@ final class FileTitles {
     private static final Pattern YEAR = Pattern.compile("(?<![\\d.,-])20\\d{2}(?![\\d.,-])");
 
     private final List<Sheet.Line> lines;
+    private final String text;
     private final @Nullable NamedCurrency currency;
     private final @Nullable DateRange period;
 
@@ -35,7 +36,7 @@ final class FileTitles {
                 .filter(it -> it.number() < sheet.headingRow())
                 .limit(Sheet.MOST_TITLES)
                 .toList();
-        String text = lines.stream().flatMap(it -> it.cells().stream()).collect(Collectors.joining(" "));
+        text = lines.stream().flatMap(it -> it.cells().stream().distinct()).collect(Collectors.joining(" "));
         period = period(text);
         currency = NamedCurrency.in(text);
     }
@@ -88,6 +89,10 @@ final class FileTitles {
     @Nullable
     NamedCurrency currency() {
         return currency;
+    }
+
+    String text() {
+        return text.strip();
     }
 
     /** Statements print their titles again on each page. */

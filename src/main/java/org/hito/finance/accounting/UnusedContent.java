@@ -46,7 +46,6 @@ final class UnusedContent {
                 sheet.selection().groups().stream()
                         .filter(it -> it.unused()
                                 && it.kind() == RowGroups.Kind.OTHER
-                                && it.canChoose()
                                 && sheet.selection().chosen(it).isEmpty())
                         .flatMap(it -> groups(it, rows).stream())
                         .limit(MAX_COLUMNS));
@@ -79,16 +78,21 @@ final class UnusedContent {
                         .inRows(notes.stream().map(FileRow::number).toList()));
     }
 
-    /** The rarest values come first, because they are the exceptions. */
+    /** The rarest values come first, because they are the exceptions. Among many, those that differ only in their numbers count as one. */
     private static Optional<Remark> groups(RowGroups column, List<FileRow> rows) {
-        Map<String, List<FileRow>> byValue =
-                rows.stream().collect(Collectors.groupingBy(column::of, LinkedHashMap::new, Collectors.toList()));
+        Map<String, List<FileRow>> byValue = rows.stream()
+                .collect(Collectors.groupingBy(
+                        it -> column.canChoose() ? column.of(it) : column.of(it).replaceAll("\\d+", "#"),
+                        LinkedHashMap::new,
+                        Collectors.toList()));
         List<String> values = byValue.entrySet().stream()
                 .sorted(Comparator.comparingInt(it -> it.getValue().size()))
                 .map(it -> (it.getKey().equals(RowGroups.BLANK) ? "—" : it.getKey()) + " ("
                         + CashTotal.print(CashTotal.of(it.getValue()).gross()) + ")")
                 .toList();
-        if (byValue.size() < 2 || String.join("", byValue.keySet()).chars().noneMatch(Character::isLetter)) {
+        if (byValue.size() < 2
+                || byValue.size() == rows.size()
+                || String.join("", byValue.keySet()).chars().noneMatch(Character::isLetter)) {
             return Optional.empty();
         }
         String listed = values.stream()

@@ -277,4 +277,23 @@ class AccountingSheetTest {
                 .extracting(Question::key)
                 .containsExactly("rows.C");
     }
+
+    @Test
+    void anExceptionAmongNumberedRemarksIsQuoted() {
+        AccountingFileReader file = read(
+                "Fecha;Gasto;Respuesta\n13/03/2026;50;Abonado 51\n14/03/2026;7;Cuenta cerrada\n15/03/2026;9;Abonado 52",
+                BANK);
+
+        assertThat(UnusedContent.of(file.sheet())).singleElement().satisfies(it -> assertThat(
+                        it.text().in(AccountingFiles.TEXTS))
+                .contains("Cuenta cerrada (7); Abonado # (59)"));
+    }
+
+    @Test
+    void aRowWithAVoucherAndAThirdPartyIsNoTotal() {
+        assertThat(booked(map(
+                        "Fecha;Comprobante;Tercero;Concepto;Gasto\n13/03/2026;CE-8;Total Energies;Total gira;50",
+                        BANK)))
+                .isEqualTo("0/50");
+    }
 }
