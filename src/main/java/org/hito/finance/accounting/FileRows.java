@@ -46,6 +46,10 @@ final class FileRows {
                                 .filter(it -> it.number() > table.headingRow())
                                 .limit(AccountingFileReader.MAX_ROWS))
                 .forEach(it -> roles.put(it, it.number() >= otherTable ? Role.OTHER_TABLE : role(it)));
+        // The first row of a file without headings is an entry like the others.
+        table.headingRows().stream()
+                .filter(it -> isDated(it) && !amounts(it).isEmpty())
+                .forEach(it -> roles.put(it, role(it)));
         negativeExpenses = roles.entrySet().stream()
                         .filter(it -> it.getValue() == Role.ENTRY)
                         .mapToInt(it -> expenseSign(it.getKey()))
@@ -79,13 +83,13 @@ final class FileRows {
         }
         if (cells.titles().isRepeatedBy(line)
                 || sheet.sheet().headingRows().stream()
-                        .anyMatch(it -> it.cells().equals(line.cells()))) {
+                        .anyMatch(it -> it.cells().equals(line.cells()) && !isDated(it))) {
             return Role.TEXT;
         }
         if (VoidMark.isIn(line) || cells.saysYes(line, AccountingField.VOID)) {
             return Role.VOID;
         }
-        if (cells.date(line).value() == null) {
+        if (!isDated(line)) {
             boolean hasFigure = AccountingField.AMOUNTS.stream()
                     .map(it -> sheet.cell(line, it.name()))
                     .anyMatch(it -> NumberColumn.isNumber(it)
@@ -105,6 +109,10 @@ final class FileRows {
         return RowWording.of(line)
                 .filter(it -> !described || amounts(line).isEmpty())
                 .orElse(Role.ENTRY);
+    }
+
+    private boolean isDated(Sheet.Line line) {
+        return cells.date(line).value() != null;
     }
 
     private FileRow row(Sheet.Line line, Role role, String hash) {

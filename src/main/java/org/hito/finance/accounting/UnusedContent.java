@@ -87,8 +87,9 @@ final class UnusedContent {
                         Collectors.toList()));
         List<String> values = byValue.entrySet().stream()
                 .sorted(Comparator.comparingInt(it -> it.getValue().size()))
-                .map(it -> (it.getKey().equals(RowGroups.BLANK) ? "—" : it.getKey()) + " ("
-                        + CashTotal.print(CashTotal.of(it.getValue()).gross()) + ")")
+                .map(it -> (it.getKey().equals(RowGroups.BLANK)
+                                ? "—"
+                                : column.of(it.getValue().get(0))) + " (" + sides(CashTotal.of(it.getValue())) + ")")
                 .toList();
         if (byValue.size() < 2
                 || byValue.size() == rows.size()
@@ -99,6 +100,12 @@ final class UnusedContent {
                 .limit(MAX_VALUES)
                 .collect(Collectors.joining("; ", "", values.size() > MAX_VALUES ? "; …" : ""));
         return Optional.of(Remark.of(GROUPS, Message.of("accounting.warning.unused-groups", column.name(), listed)));
+    }
+
+    private static String sides(CashTotal sum) {
+        return sum.received().signum() == 0 || sum.spent().signum() == 0
+                ? CashTotal.print(sum.gross())
+                : "+" + CashTotal.print(sum.received()) + ", −" + CashTotal.print(sum.spent());
     }
 
     /** Such as the second of two tables that stand side by side. */

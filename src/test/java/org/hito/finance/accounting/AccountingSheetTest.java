@@ -286,7 +286,7 @@ class AccountingSheetTest {
 
         assertThat(UnusedContent.of(file.sheet())).singleElement().satisfies(it -> assertThat(
                         it.text().in(AccountingFiles.TEXTS))
-                .contains("Cuenta cerrada (7); Abonado # (59)"));
+                .contains("Cuenta cerrada (7); Abonado 51 (59)"));
     }
 
     @Test
@@ -295,5 +295,13 @@ class AccountingSheetTest {
                         "Fecha;Comprobante;Tercero;Concepto;Gasto\n13/03/2026;CE-8;Total Energies;Total gira;50",
                         BANK)))
                 .isEqualTo("0/50");
+    }
+
+    @Test
+    void theFirstRowOfAFileWithoutHeadingsCounts() {
+        Mapping mapping = map("13/03/2026;Abono;600\n14/03/2026;Pago;-7\n15/03/2026;Giro;-9", BANK)
+                .with(new Answers(Map.of("column.A", "DAY", "column.B", "CONCEPT", "column.C", "AMOUNT")));
+
+        assertThat(booked(mapping)).isEqualTo("600/16");
     }
 }
