@@ -2,7 +2,7 @@
 @ApplicationModule(allowedDependencies = {"audit", "audit :: record", "command", "form", "platform"})
 @Tables(
         owned = {"annulment", "import_*"},
-        published = "annulment")
+        published = {"annulment", "import_item"})
 @ApiTag(ApiSubject.CORRECTIONS)
 @NullMarked
 package org.hito.annulment;

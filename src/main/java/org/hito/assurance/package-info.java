@@ -4,6 +4,7 @@
  */
 @ApplicationModule(
         allowedDependencies = {
+            "annulment :: batch",
             "annulment",
             "audit :: record",
             "audit :: search",
@@ -18,6 +19,7 @@
             "council :: rule",
             "creation :: dossier",
             "document",
+            "finance :: ledger",
             "finance",
             "form",
             "history :: web",

@@ -186,6 +186,13 @@ public record Comparison(
             return List.of();
         }
 
+        /** The rows that have one of these texts in a column. */
+        default List<Row> having(String column, Set<String> texts) {
+            return all().stream()
+                    .filter(it -> texts.contains(String.valueOf(it.values().get(column))))
+                    .toList();
+        }
+
         /** @param named the values that identify a record, by field */
         default @Nullable String page(AuditStream history, Map<String, String> named) {
             return null;

@@ -130,6 +130,19 @@ public class History {
                 .collect(Collectors.toMap(it -> new EntryRef(it.stream(), it.seq()), it -> it));
     }
 
+    /** The entries of these events and streams whose values mention any of the ids, oldest first. */
+    public List<HistoryEntry> mentioning(
+            Collection<String> streams, Collection<String> events, Collection<String> ids) {
+        return jdbc.sql(
+                        ENTRIES
+                                + " WHERE e.stream = ANY (:streams) AND e.event = ANY (:events) AND v.data LIKE ANY (:ids) ORDER BY e.seq")
+                .param("streams", streams.toArray(String[]::new))
+                .param("events", events.toArray(String[]::new))
+                .param("ids", ids.stream().map(it -> "%" + it + "%").toArray(String[]::new))
+                .query((row, n) -> entry(row))
+                .list();
+    }
+
     /** The first entry of an event that has this value, unless it has been erased. */
     public Optional<HistoryEntry> find(AuditStream stream, String event, String key, String value) {
         return jdbc.sql(

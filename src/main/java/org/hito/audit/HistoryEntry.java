@@ -2,6 +2,7 @@ package org.hito.audit;
 
 import java.time.Instant;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import org.hito.platform.ActingUser;
 import org.jspecify.annotations.Nullable;
@@ -27,5 +28,10 @@ public record HistoryEntry(
     /** A copy with other data, for a user who may not read all of it or who sees it in another entry. */
     public HistoryEntry with(Map<String, @Nullable Object> others) {
         return new HistoryEntry(stream, seq, at, actorKind, actor, event, reference, evidence, others, hash);
+    }
+
+    /** A logged value as text. Empty if it is absent or erased. */
+    public String text(String key) {
+        return data == null ? "" : Objects.toString(data.get(key), "");
     }
 }

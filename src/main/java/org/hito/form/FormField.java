@@ -153,6 +153,12 @@ public record FormField(
                 .filter(it -> CODE.matcher(it).matches());
     }
 
+    /** The same, or else the currency that these answers select. Empty if neither says. */
+    public String currencyIn(JsonNode answers) {
+        return currency().orElseGet(() -> answers.path(properties.getOrDefault(CURRENCY, CURRENCY))
+                .asString(""));
+    }
+
     RowRule rowRule() {
         return rows == null ? new RowRule(0, false) : rows;
     }

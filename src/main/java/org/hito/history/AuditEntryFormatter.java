@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -176,7 +177,12 @@ public class AuditEntryFormatter {
         return EraseValues.erasedIn(entry)
                 .flatMap(it -> history.entry(new AuditStream(entry.stream()), it))
                 .map(it -> repeating(entry, it))
-                .orElseGet(() -> plain(entry));
+                .orElseGet(() -> plain(entry, it -> true));
+    }
+
+    /** Only the values that the entry changed. */
+    List<Line> changedLines(HistoryEntry entry) {
+        return plain(entry, it -> it.before != null && !it.same());
     }
 
     /**
@@ -186,7 +192,7 @@ public class AuditEntryFormatter {
     private List<Line> repeating(HistoryEntry entry, HistoryEntry other) {
         Map<String, @Nullable Object> own = new HashMap<>(Objects.requireNonNullElse(entry.data(), Map.of()));
         if (!(own.remove(REPEATED) instanceof Map<?, ?> values)) {
-            return plain(entry);
+            return plain(entry, it -> true);
         }
         Map<String, @Nullable Object> shownData = new HashMap<>(Objects.requireNonNullElse(other.data(), Map.of()));
         shownData.keySet().retainAll(FORM);
@@ -196,16 +202,16 @@ public class AuditEntryFormatter {
             shownData.remove("data");
         }
         return Stream.concat(
-                        plain(entry.with(own)).stream(),
+                        plain(entry.with(own), it -> true).stream(),
                         // erased values are the subject of this entry, so they are not hidden as technical
-                        Stream.concat(filled.stream(), plain(other.with(shownData)).stream())
+                        Stream.concat(filled.stream(), plain(other.with(shownData), it -> true).stream())
                                 .map(Line::open))
                 .filter(it -> !FORM.contains(it.key) || values.containsKey(it.key))
                 .distinct()
                 .toList();
     }
 
-    private List<Line> plain(HistoryEntry entry) {
+    private List<Line> plain(HistoryEntry entry, Predicate<Line> wanted) {
         List<Line> corrected = corrections.lines(entry);
         List<Line> lines = new ArrayList<>();
         Map<String, @Nullable Object> entered = Objects.requireNonNullElse(entry.data(), Map.of());
@@ -220,7 +226,9 @@ public class AuditEntryFormatter {
                 add(lines, entry.event(), key, value);
             }
         });
-        return Stream.concat(corrected.stream(), named(entry.event(), lines).stream())
+        return Stream.concat(
+                        corrected.stream(),
+                        named(entry.event(), lines.stream().filter(wanted).toList()).stream())
                 .toList();
     }
 

@@ -98,6 +98,21 @@ class AuditSentences {
             Map.entry("identity.sign-in-failed", "person"),
             Map.entry("identity.sign-in-throttled", "person"));
 
+    /** Events that have another sentence, {@code trail.<event>.<field>}, for when this field has a value. */
+    private static final Map<String, String> VARIANTS = Map.of(
+            "initiative.earlier-milestone-corrected",
+            "undocumented",
+            "initiative.earlier-launch-corrected",
+            "undocumented",
+            "initiative.milestone-brought-in",
+            "undocumented",
+            "actor.contribution-movement-annulled",
+            EntryChanges.REPLACED_BY,
+            "actor.payment-annulled",
+            EntryChanges.REPLACED_BY,
+            "project.expense-annulled",
+            EntryChanges.REPLACED_BY);
+
     /** The message prefix for a field's constants, if it differs from the field's key. */
     private static final Map<String, String> TYPES = Map.ofEntries(
             Map.entry("about", "business.asked"),
@@ -227,8 +242,9 @@ class AuditSentences {
         if (entry.event().equals("council.round-adjourned") && data.get("session") != null) {
             return "trail.council.round-adjourned.to-session";
         }
-        if (data.containsKey("undocumented")) {
-            return "trail." + entry.event() + ".undocumented";
+        String variant = VARIANTS.get(entry.event());
+        if (variant != null && data.get(variant) != null) {
+            return "trail." + entry.event() + "." + variant;
         }
         boolean secret = entry.event().startsWith("council.ballot-") && !data.containsKey("vote");
         return "trail." + entry.event() + (secret ? ".secret" : "");

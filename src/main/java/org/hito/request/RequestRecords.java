@@ -5,6 +5,7 @@ import java.util.Set;
 import org.hito.audit.Comparison;
 import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.LiveTable;
+import org.hito.audit.record.PageContent;
 import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
@@ -37,6 +38,7 @@ class RequestRecords implements RecordDeclaration {
             .readableBy(ReadRule.TEAM)
             .page("/requests/{id}")
             .listedOn("/initiatives/{id}/requests")
+            .shownOn(PageContent.list("/audit/requests", "request", "request-paper"))
             .titledBy("reference")
             .searchable(Searchable.of("request", "request it", "it.subject", "/requests/{it.id}")
                     .matching("it.reference || ' ' || it.name || ' ' || it.subject")

@@ -1,18 +1,24 @@
 package org.hito.request;
 
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.hito.command.ApiView;
 import org.hito.command.Commands;
 import org.hito.council.round.RoundStatus;
 import org.hito.council.rule.Outcome;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.Initiatives;
 import org.hito.platform.NotFound;
+import org.hito.request.RequestAmounts.RequestedAmount;
 import org.hito.workflow.engine.Models;
 import org.hito.workflow.task.AnswerDifference;
 import org.hito.workflow.task.DoneStep;
@@ -37,6 +43,8 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
      * @param outcomeLabel the same in the user's language
      * @param holders whom an open request waits for: people by name, and the council while it votes
      * @param overdue whether one of its open steps is past its due date
+     * @param amount the largest amount in its current answers; null if there is none, and outside the team and auditors
+     * @param amountLabel the question that it answers
      */
     public record RequestSummary(
             UUID id,
@@ -53,7 +61,11 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
             @Nullable String outcomeLabel,
             @Nullable Instant endedAt,
             List<String> holders,
-            boolean overdue) {}
+            boolean overdue,
+            String initiativeName,
+            @Nullable BigDecimal amount,
+            String currency,
+            String amountLabel) {}
 
     /**
      * A vote of the council.
@@ -108,6 +120,9 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
     private final Commands commands;
     private final RequestHolders holders;
     private final SubmittedRequests submitted;
+    private final RequestAmounts amounts;
+    private final Initiatives initiatives;
+    private final InitiativeAccess access;
 
     RequestViews(
             Requests requests,
@@ -118,7 +133,10 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
             People people,
             Commands commands,
             RequestHolders holders,
-            SubmittedRequests submitted) {
+            SubmittedRequests submitted,
+            RequestAmounts amounts,
+            Initiatives initiatives,
+            InitiativeAccess access) {
         this.requests = requests;
         this.answers = answers;
         this.documents = documents;
@@ -128,6 +146,9 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
         this.commands = commands;
         this.holders = holders;
         this.submitted = submitted;
+        this.amounts = amounts;
+        this.initiatives = initiatives;
+        this.access = access;
     }
 
     public List<RequestSummary> summaries(List<Request> found) {
@@ -135,25 +156,41 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
         Map<UUID, PersonView> requesters =
                 people.all(found.stream().map(Request::requester).toList());
         Map<UUID, RequestHolders.Holders> waiting = holders.of(found);
+        var owners = initiatives.all(
+                found.stream().map(Request::initiative).distinct().toList());
+        Map<UUID, String> names = owners.stream().collect(Collectors.toMap(Initiative::id, Initiative::name));
+        Map<UUID, InitiativeAccess.Sight> sights = access.sights(owners);
+        Map<UUID, RequestedAmount> asked = amounts.of(found.stream()
+                .filter(it -> sights.get(it.initiative()) == InitiativeAccess.Sight.AUDIT
+                        || sights.get(it.initiative()) == InitiativeAccess.Sight.TEAM)
+                .toList());
         return found.stream()
-                .map(it -> new RequestSummary(
-                        it.id(),
-                        it.reference(),
-                        it.initiative(),
-                        it.type(),
-                        models.labelIn(it.definition(), it.type(), locale),
-                        it.subject(),
-                        it.requester(),
-                        Objects.requireNonNull(requesters.get(it.requester())).displayName(),
-                        it.startedAt(),
-                        it.status(),
-                        it.outcome(),
-                        it.endEvent() == null ? null : models.labelIn(it.definition(), it.endEvent(), locale),
-                        it.endedAt(),
-                        waiting.getOrDefault(it.id(), RequestHolders.Holders.NONE)
-                                .names(),
-                        waiting.getOrDefault(it.id(), RequestHolders.Holders.NONE)
-                                .overdue()))
+                .map(it -> {
+                    RequestedAmount amount = asked.get(it.id());
+                    return new RequestSummary(
+                            it.id(),
+                            it.reference(),
+                            it.initiative(),
+                            it.type(),
+                            models.labelIn(it.definition(), it.type(), locale),
+                            it.subject(),
+                            it.requester(),
+                            Objects.requireNonNull(requesters.get(it.requester()))
+                                    .displayName(),
+                            it.startedAt(),
+                            it.status(),
+                            it.outcome(),
+                            it.endEvent() == null ? null : models.labelIn(it.definition(), it.endEvent(), locale),
+                            it.endedAt(),
+                            waiting.getOrDefault(it.id(), RequestHolders.Holders.NONE)
+                                    .names(),
+                            waiting.getOrDefault(it.id(), RequestHolders.Holders.NONE)
+                                    .overdue(),
+                            names.getOrDefault(it.initiative(), ""),
+                            amount == null ? null : amount.value(),
+                            amount == null ? "" : amount.currency(),
+                            amount == null ? "" : amount.label());
+                })
                 .toList();
     }
 

@@ -76,6 +76,12 @@ public class Requests implements SubjectLoader<Request> {
         return table.of(access.atWork(initiative).id());
     }
 
+    /** For auditors. */
+    public SqlSource<Request> all() {
+        people.require(Role.AUDITOR);
+        return table.all();
+    }
+
     /** All that are {@linkplain #visible visible}. */
     public SqlSource<Request> readable() {
         if (people.current().has(Role.AUDITOR)) {

@@ -7,7 +7,6 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import com.jayway.jsonpath.JsonPath;
 import java.time.Clock;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,13 +34,9 @@ import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.springframework.beans.BeanUtils;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.MessageSource;
-import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
-import org.springframework.core.type.filter.AssignableTypeFilter;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 import tools.jackson.databind.JsonNode;
@@ -81,18 +76,8 @@ class EveryRecordTypeTest {
     @Autowired
     LiveTables tables;
 
-    private static List<RecordSample> allSamples() throws ClassNotFoundException {
-        ClassPathScanningCandidateComponentProvider scanner = new ClassPathScanningCandidateComponentProvider(false);
-        scanner.addIncludeFilter(new AssignableTypeFilter(RecordSample.class));
-        List<RecordSample> samples = new ArrayList<>();
-        for (BeanDefinition found : scanner.findCandidateComponents("org.hito")) {
-            samples.add((RecordSample) BeanUtils.instantiateClass(Class.forName(found.getBeanClassName())));
-        }
-        return samples;
-    }
-
     static Stream<Named<RecordSample>> samples() throws ClassNotFoundException {
-        return allSamples().stream()
+        return RecordSample.all().stream()
                 .filter(it -> it.type().matches(System.getProperty("record.type", ".*")))
                 .sorted(Comparator.comparing(RecordSample::type))
                 .map(it -> Named.of(it.type(), it));
@@ -124,6 +109,10 @@ class EveryRecordTypeTest {
         assertThat(read(auditor, "/api" + path)).contains(GROUNDS);
         assertThat(read(auditor, "/api/audit/clues?clue=REOPENED&limit=200&from=2000-01-01&to=2199-01-01"))
                 .contains(id);
+        if (!mistake.correction().isEmpty() && mistake.page() != null) {
+            assertThat(read(auditor, "/audit/corrections?q=" + entered).replace("Antes → después", ""))
+                    .contains(" → ");
+        }
         UUID chair = creation.chair(scene.stage);
         if (sample.strangerStatus() == 404) {
             assertThat(mvc.perform(get("/api" + path).with(as.person(chair)))
@@ -146,7 +135,7 @@ class EveryRecordTypeTest {
             throws ClassNotFoundException {
         List<String> types = records.types().stream().map(Annullable::type).toList();
 
-        assertThat(allSamples()).extracting(RecordSample::type).containsExactlyInAnyOrderElementsOf(types);
+        assertThat(RecordSample.all()).extracting(RecordSample::type).containsExactlyInAnyOrderElementsOf(types);
         assertThat(types).isNotEmpty().allSatisfy(it -> {
             assertThat(messages.getMessage("record-type." + it, null, null, Locale.ENGLISH))
                     .as(it)

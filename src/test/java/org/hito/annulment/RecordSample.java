@@ -1,5 +1,6 @@
 package org.hito.annulment;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -8,6 +9,10 @@ import java.util.function.UnaryOperator;
 import org.hito.creation.phase.CreationScene;
 import org.hito.finance.MoneyScene;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.BeanUtils;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
+import org.springframework.core.type.filter.AssignableTypeFilter;
 
 /**
  * A test fixture that enters one type of record by mistake, for {@link EveryRecordTypeTest} to correct and annul. That
@@ -52,5 +57,15 @@ public interface RecordSample {
     /** A person who may not annul the record. */
     default UUID stranger(MoneyScene scene) {
         return scene.bean(CreationScene.class).registered().director();
+    }
+
+    static List<RecordSample> all() throws ClassNotFoundException {
+        ClassPathScanningCandidateComponentProvider scanner = new ClassPathScanningCandidateComponentProvider(false);
+        scanner.addIncludeFilter(new AssignableTypeFilter(RecordSample.class));
+        List<RecordSample> samples = new ArrayList<>();
+        for (BeanDefinition found : scanner.findCandidateComponents("org.hito")) {
+            samples.add((RecordSample) BeanUtils.instantiateClass(Class.forName(found.getBeanClassName())));
+        }
+        return samples;
     }
 }

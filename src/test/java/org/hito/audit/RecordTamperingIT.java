@@ -3,11 +3,8 @@ package org.hito.audit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.groups.Tuple.tuple;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.delete;
-import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
-import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.put;
 
-import com.jayway.jsonpath.JsonPath;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -259,7 +256,7 @@ class RecordTamperingIT {
 
     @Test
     void smallChangesToComparedRecordsAreDetected() throws Exception {
-        holdAndFind();
+        HoldsAndFindings.create(mvc, as);
         assertThat(owning(this::unnamed)).isEmpty();
     }
 
@@ -598,41 +595,6 @@ class RecordTamperingIT {
                 }
             });
         }
-    }
-
-    /** Creates retention holds and findings, which the demo data lack. */
-    private void holdAndFind() {
-        for (String grounds : List.of("Demanda de un proveedor", "Visita de la contraloría")) {
-            String hold = "{\"grounds\":\"%s\"}".formatted(grounds);
-            String made = Answer.of(mvc, 201, post("/api/retention/holds").with(as.person("admin")), hold);
-            Answer.of(
-                    mvc,
-                    204,
-                    post("/api/retention/holds/" + JsonPath.read(made, "$.id") + "/lift")
-                            .with(as.person("admin")),
-                    hold);
-            String finding = Answer.of(
-                    mvc,
-                    201,
-                    post("/api/findings").with(as.person("auditor")),
-                    """
-                    {"data":{"title":"%1$s","words":"Falta el acta: %1$s","owner":"%2$s","due":"2199-03-01","entry":"system/1"}}
-                    """
-                            .formatted(grounds, as.view("professional").id()));
-            Answer.of(
-                    mvc,
-                    200,
-                    post("/api/findings/" + JsonPath.read(finding, "$.id") + "/owner")
-                            .with(as.person("auditor")),
-                    "{\"owner\":\"%s\"}".formatted(as.view("secretary").id()));
-        }
-        String tasks = Answer.of(mvc, 200, get("/api/tasks?limit=100").with(as.person("secretary")));
-        JsonPath.<List<String>>read(tasks, "$.items[?(@.definition == 'answer-finding')].id")
-                .forEach(task -> Answer.of(
-                        mvc,
-                        200,
-                        post("/api/tasks/" + task + "/complete").with(as.person("secretary")),
-                        "{\"data\":{\"answer\":\"Está en la carpeta de %s\"}}".formatted(task)));
     }
 
     private List<String> unnamed(JdbcTemplate owner) {

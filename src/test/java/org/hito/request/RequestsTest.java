@@ -7,6 +7,8 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,13 +25,16 @@ import org.hito.testing.Api;
 import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
 import org.hito.testing.ReleaseTestBase;
+import org.hito.testing.TestPostgres;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -102,6 +107,8 @@ class RequestsTest extends ReleaseTestBase {
         assertThat(page(professional, list()))
                 .contains(started.path("reference").asString(), "Solicitar un viaje");
         assertThat(read(professional, "/api/search?q=agenda").toString()).contains(path);
+        assertThat(read(professional, "/api" + list()).at("/items/0/amount").asLong())
+                .isEqualTo(SMALL);
         assertThat(read(professional, "/api/tables/requests.json").toString()).contains("Feria con agenda");
         assertThat(read(professional, "/api/initiatives/" + stage.initiative() + "/history?limit=200")
                         .toString())
@@ -356,6 +363,11 @@ class RequestsTest extends ReleaseTestBase {
             assertThat(send(409, admin, incident + "/reassign", toRequester).toString())
                     .contains("Nadie revisa su propia solicitud");
             send(204, admin, incident + "/skip", Map.of("grounds", "No hay aseguradora"));
+            UUID auditor = creation.person("auditor", "AUDITOR");
+            JsonNode waiver = read(auditor, "/api/audit/waivers").at("/items/0");
+            assertThat(waiver.path("grounds").asString()).isEqualTo("No hay aseguradora");
+            assertThat(waiver.path("person").asString()).startsWith("admin");
+            assertThat(page(auditor, "/audit/waivers?q=aseguradora")).contains("Revisar la póliza");
 
             assertThat(page(stage.director(), "/tasks/" + taskId(stage.director(), "review-trip")))
                     .contains("Revisar la póliza", "No hay aseguradora");
@@ -519,5 +531,27 @@ class RequestsTest extends ReleaseTestBase {
 
     private String page(UUID person, String path) {
         return Answer.of(mvc, 200, get(path).with(as.visitor(person)));
+    }
+
+    @Test
+    void aForgedAmountWarnsOnTheRequestInItsListsAndInTheApi(@Value("${spring.datasource.url}") String url)
+            throws SQLException {
+        String id = start(201, professional, SMALL).path("id").asString();
+        UUID auditor = creation.person("auditor", "AUDITOR");
+        try (Connection connection = TestPostgres.asSuperuser(url)) {
+            JdbcClient owner = JdbcClient.create(new SingleConnectionDataSource(connection, true));
+            owner.sql("SET session_replication_role = replica").update();
+            String change = "UPDATE inbox_entry SET data = replace(data, ?, ?) WHERE business_key = ?";
+            owner.sql(change).params("\"cost\":", "\"cost\":9", id).update();
+
+            assertThat(page(auditor, "/requests/" + id)).contains("fuera de Hito");
+            assertThat(page(auditor, "/audit/requests")).contains("No coincide con el historial");
+            assertThat(page(professional, list())).contains("fuera de Hito");
+            assertThat(read(professional, "/api" + list()).at("/items/0").has("integrityWarning"))
+                    .isTrue();
+
+            owner.sql(change).params("\"cost\":9", "\"cost\":", id).update();
+            assertThat(page(auditor, "/requests/" + id)).doesNotContain("fuera de Hito");
+        }
     }
 }

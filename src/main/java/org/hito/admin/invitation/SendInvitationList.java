@@ -94,7 +94,7 @@ public class SendInvitationList
         }
         try (ImportProgress.Task task = progress.track(upload.fileName())) {
             task.expect(ready.size());
-            UUID batch = batches.open(InvitationReversal.KIND, null, upload.fileName())
+            UUID batch = batches.open(InvitationReversal.KIND, null, upload.fileName(), upload.sha256())
                     .id();
             List<InvitedListEntry> invited = new ArrayList<>();
             for (PeopleList.ListedPerson person : ready) {

@@ -1,9 +1,12 @@
 package org.hito.annulment.batch;
 
 import java.util.List;
+import java.util.Set;
 import org.hito.annulment.Annulments;
 import org.hito.audit.AuditEntry;
+import org.hito.audit.Comparison;
 import org.hito.audit.record.AuditedRows;
+import org.hito.audit.record.PageContent;
 import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
@@ -44,7 +47,26 @@ class ImportBatchRecords implements RecordDeclaration {
                 .notCompared(
                         "the list of the records that an import stored",
                         "It only guides an annulment. The records and their annulments are compared.")
-                .comparedBy(
-                        () -> List.of(Annulments.comparison(rows, ImportBatch.TYPE, ANNULLED, PAGE, BATCH, batches))));
+                .shownOn(PageContent.list("/audit/imports", ImportBatch.TYPE))
+                .comparedBy(() -> List.of(
+                        origin(), Annulments.comparison(rows, ImportBatch.TYPE, ANNULLED, PAGE, BATCH, batches))));
+    }
+
+    private Comparison origin() {
+        return new Comparison(
+                        ImportBatch.TYPE,
+                        Set.of(CONFIRMED),
+                        List.of(BATCH),
+                        List.of("importKind", "file", "recordedAt", Comparison.AUTHOR),
+                        Comparison.Match.LAST,
+                        rows.of(
+                                PAGE,
+                                BATCH,
+                                """
+                SELECT id AS batch, initiative, kind AS "importKind", file_name AS file, at AS "recordedAt", person AS actor
+                FROM import_batch
+                """),
+                        Comparison.Reading::unlessErased)
+                .since("file", "recordedAt");
     }
 }

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.hito.annulment.Annulments;
 import org.hito.audit.AuditLog;
 import org.hito.platform.CurrentUser;
@@ -29,7 +30,7 @@ import org.springframework.transaction.annotation.Transactional;
 public class ImportBatches {
 
     /** @param kept how many of them stayed when the import was annulled */
-    public record Count(String type, long created, long replaced, long kept) {}
+    public record Count(UUID batch, String type, long created, long replaced, long kept) {}
 
     public record Listed(ImportBatch batch, boolean annulled) {}
 
@@ -51,9 +52,12 @@ public class ImportBatches {
         this.clock = clock;
     }
 
-    /** @param fileName empty for pasted text */
+    /**
+     * @param fileName empty for pasted text
+     * @param sha256 of each file as it was uploaded, for the audit log
+     */
     @Transactional(propagation = Propagation.MANDATORY)
-    public ImportBatch open(String kind, @Nullable UUID initiative, String fileName) {
+    public ImportBatch open(String kind, @Nullable UUID initiative, String fileName, String sha256) {
         String name = fileName.length() > MAX_FILE_NAME ? fileName.substring(0, MAX_FILE_NAME) + "…" : fileName;
         ImportBatch batch =
                 new ImportBatch(UUID.randomUUID(), kind, initiative, name, currentUser.person(), clock.instant());
@@ -62,7 +66,9 @@ public class ImportBatches {
                 .param(initiative)
                 .params(name, batch.person(), Timestamp.from(batch.at()))
                 .update();
-        auditLog.record(ImportBatchRecords.entry(ImportBatchRecords.CONFIRMED, batch));
+        auditLog.record(ImportBatchRecords.entry(ImportBatchRecords.CONFIRMED, batch)
+                .with("sha256", sha256)
+                .with("recordedAt", batch.at().toString()));
         return batch;
     }
 
@@ -107,14 +113,30 @@ public class ImportBatches {
 
     /** In the order of the import. */
     public List<Count> counts(UUID batch) {
-        return jdbc.sql(
+        return counts(List.of(batch)).getOrDefault(batch, List.of());
+    }
+
+    public Map<UUID, List<Count>> counts(Collection<UUID> batches) {
+        return jdbc
+                .sql(
                         """
-                        SELECT type, count(*) - count(replaced) AS created, count(replaced) AS replaced, count(kept) AS kept
-                        FROM import_item WHERE batch = ? GROUP BY type ORDER BY min(position)
+                        SELECT batch, type, count(*) - count(replaced) AS created, count(replaced) AS replaced, count(kept) AS kept
+                        FROM import_item WHERE batch = ANY (?) GROUP BY batch, type ORDER BY min(position)
                         """)
-                .param(batch)
+                .param(batches.toArray(UUID[]::new))
                 .query(Rows.of(Count.class))
-                .list();
+                .list()
+                .stream()
+                .collect(Collectors.groupingBy(Count::batch));
+    }
+
+    /** Those of these imports that were annulled as a whole. */
+    public Set<UUID> annulled(Collection<UUID> batches) {
+        return jdbc.sql("SELECT record FROM annulment WHERE type = ? AND record = ANY (?)")
+                .param(ImportBatch.TYPE)
+                .param(batches.toArray(UUID[]::new))
+                .query((row, n) -> row.getObject(1, UUID.class))
+                .set();
     }
 
     void lock(UUID id) {

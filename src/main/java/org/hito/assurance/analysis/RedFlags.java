@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.hito.audit.History;
 import org.hito.audit.History.EntryRef;
 import org.hito.history.AuditLogBrowser;
+import org.hito.history.EntryChanges;
 import org.hito.history.InitiativeHistory;
 import org.hito.history.InitiativeHistory.DescribedEntry;
 import org.hito.platform.CommunityCalendar;
@@ -54,7 +55,11 @@ public class RedFlags {
      * @param firm the firm that is on both sides, or null for other kinds of red flag
      */
     public record FlaggedEntry(
-            DescribedEntry entry, @Nullable DescribedEntry before, @Nullable String day, @Nullable Firm firm) {}
+            DescribedEntry entry,
+            @Nullable DescribedEntry before,
+            @Nullable String day,
+            @Nullable Firm firm,
+            List<EntryChanges.ChangedValue> changes) {}
 
     /**
      * @param name the name in the directory, or as it was entered
@@ -73,6 +78,7 @@ public class RedFlags {
     private final History history;
     private final InitiativeHistory sentences;
     private final CommunityCalendar calendar;
+    private final EntryChanges changes;
 
     RedFlags(
             AuditLogBrowser auditLogBrowser,
@@ -80,13 +86,15 @@ public class RedFlags {
             JdbcClient jdbc,
             History history,
             InitiativeHistory sentences,
-            CommunityCalendar calendar) {
+            CommunityCalendar calendar,
+            EntryChanges changes) {
         this.auditLogBrowser = auditLogBrowser;
         this.look = look;
         this.jdbc = jdbc;
         this.history = history;
         this.sentences = sentences;
         this.calendar = calendar;
+        this.changes = changes;
     }
 
     /**
@@ -151,12 +159,18 @@ public class RedFlags {
                 .describe(new ArrayList<>(history.at(places).values()))
                 .forEach(it -> describedEntries.put(
                         new EntryRef(it.entry().stream(), it.entry().seq()), it));
+        var changed = changes.in(
+                describedEntries.values().stream().map(DescribedEntry::entry).toList());
         return rows.stream()
-                .map(it -> new FlaggedEntry(
-                        Objects.requireNonNull(describedEntries.get(it.place())),
-                        it.before() == null ? null : describedEntries.get(it.before()),
-                        it.day(),
-                        it.firm()))
+                .map(it -> {
+                    DescribedEntry flagged = Objects.requireNonNull(describedEntries.get(it.place()));
+                    return new FlaggedEntry(
+                            flagged,
+                            it.before() == null ? null : describedEntries.get(it.before()),
+                            it.day(),
+                            it.firm(),
+                            changed.apply(flagged.entry()));
+                })
                 .toList();
     }
 }

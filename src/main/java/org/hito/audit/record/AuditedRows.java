@@ -37,6 +37,9 @@ public class AuditedRows {
 
     private static final String INITIATIVE = "initiative";
     private static final String BODY = "body";
+    /** An optional column with the path of a row that lacks the usual page. */
+    private static final String SHOWN_ON = "shown_on";
+
     private static final String JSON = ":json";
 
     private final JdbcClient jdbc;
@@ -112,12 +115,14 @@ public class AuditedRows {
 
         private final PagePath page;
         private final String thing;
+        private final String field;
         private final String query;
         private final Consumer<Map<String, @Nullable Object>> derive;
 
         Queried(String page, String thing, String query, Consumer<Map<String, @Nullable Object>> derive) {
             this.page = new PagePath(page);
             this.thing = thing;
+            this.field = thing.replace("\"", "");
             this.query = "SELECT * FROM (" + query + ") it";
             this.derive = derive;
         }
@@ -153,6 +158,11 @@ public class AuditedRows {
             IdConditions.Operand operand = IdConditions.anyOf(initiatives);
             return read(jdbc.sql(query + " WHERE it." + INITIATIVE + " = " + operand.sql())
                     .param(operand.value()));
+        }
+
+        @Override
+        public List<Row> having(String column, Set<String> texts) {
+            return read(jdbc.sql(query + " WHERE it." + column + " = ANY (?)").param(texts.toArray(String[]::new)));
         }
 
         /** The ids are inlined, because a generic plan would expect only a few rows between them. */
@@ -191,7 +201,12 @@ public class AuditedRows {
 
         @Override
         public @Nullable String page(AuditStream history, Map<String, String> named) {
-            return named.containsKey(thing) ? page.of(named.get(thing)) : null;
+            return pageOf(named.get(field));
+        }
+
+        /** A forged row or entry may lack the id. */
+        private @Nullable String pageOf(@Nullable Object id) {
+            return id == null || id.equals("null") ? null : page.of(id);
         }
 
         private List<Row> read(JdbcClient.StatementSpec statement) {
@@ -199,7 +214,10 @@ public class AuditedRows {
                     .query((row, n) -> {
                         Map<String, @Nullable Object> values = values(row);
                         derive.accept(values);
-                        return new Row(stream(values), values, page.of(String.valueOf(values.get(thing))));
+                        return new Row(
+                                stream(values),
+                                values,
+                                values.get(SHOWN_ON) instanceof String other ? other : pageOf(values.get(field)));
                     })
                     .list();
         }

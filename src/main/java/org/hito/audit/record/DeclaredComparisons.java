@@ -28,7 +28,7 @@ import org.springframework.util.function.SingletonSupplier;
 class DeclaredComparisons implements Comparison.Source {
 
     /** @param samples only say whether {@code create} needs to be called; they never run */
-    private record Factory(Supplier<List<Comparison>> create, List<Comparison> samples) {}
+    private record Factory(String type, Supplier<List<Comparison>> create, List<Comparison> samples) {}
 
     private final SingletonSupplier<List<Factory>> factories;
     private final SingletonSupplier<List<Check>> checks;
@@ -40,8 +40,8 @@ class DeclaredComparisons implements Comparison.Source {
         this.rows = rows;
         this.jdbc = jdbc;
         this.factories = SingletonSupplier.of(() -> types.all().stream()
-                .flatMap(type -> suppliers(type).map(it -> amended(type, it)))
-                .map(it -> new Factory(it, it.get()))
+                .flatMap(type ->
+                        suppliers(type).map(it -> amended(type, it)).map(it -> new Factory(type.name(), it, it.get())))
                 .toList());
         this.checks = SingletonSupplier.of(() -> types.all(Check.class));
         this.rechecks = SingletonSupplier.of(() -> types.all(Recheck.class));
@@ -114,5 +114,16 @@ class DeclaredComparisons implements Comparison.Source {
     @Override
     public boolean rechecks(String page, Difference known) {
         return rechecks.obtain().stream().anyMatch(it -> it.repeats().test(page, known));
+    }
+
+    /** The names of the comparisons that a type declares, or that cover it. */
+    Set<String> kinds(RecordType<?> type) {
+        return Stream.concat(
+                        factories().stream()
+                                .filter(it -> it.type.equals(type.name()))
+                                .flatMap(it -> it.samples.stream())
+                                .map(Comparison::name),
+                        type.all(Aspect.ComparedAs.class).stream().flatMap(it -> it.kinds().stream()))
+                .collect(Collectors.toSet());
     }
 }

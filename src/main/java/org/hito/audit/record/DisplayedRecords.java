@@ -12,7 +12,7 @@ import org.springframework.util.function.SingletonSupplier;
  * The records that a page displays in lists, totals or file lists, so that it can warn if one differs from the audit log.
  *
  * @param histories the audit streams with all entries about these records; empty for all streams
- * @param kinds names of comparisons
+ * @param kinds names of comparisons; empty for the known differences of any kind
  * @param shown which of their differences concern the page
  * @param compared whether the records are compared when an auditor opens the page; otherwise the last full comparison is
  *     used
@@ -51,7 +51,7 @@ public record DisplayedRecords(
 
     boolean covers(Difference it) {
         return (histories.isEmpty() || histories.contains(new AuditStream(it.stream())))
-                && kinds.contains(it.kind())
+                && (kinds.isEmpty() || kinds.contains(it.kind()))
                 && shown.test(it);
     }
 }

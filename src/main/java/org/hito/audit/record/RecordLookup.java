@@ -17,11 +17,13 @@ import org.springframework.util.function.SingletonSupplier;
 public class RecordLookup {
 
     private final SingletonSupplier<String> titles;
+    private final RecordTypes types;
     private final JdbcClient jdbc;
 
     RecordLookup(RecordTypes types, JdbcClient jdbc) {
         this.titles = SingletonSupplier.of(
                 () -> types.all(Title.class).stream().map(Title::query).collect(Collectors.joining("\nUNION ALL ")));
+        this.types = types;
         this.jdbc = jdbc;
     }
 
@@ -43,5 +45,14 @@ public class RecordLookup {
         return type.first(Owner.class)
                 .flatMap(it ->
                         jdbc.sql(it.query()).param("id", id).query(UUID.class).optional());
+    }
+
+    /** The own page of a record of any type that belongs to an initiative. It runs a query for each type. */
+    public Optional<String> page(UUID id) {
+        return types.all().stream()
+                .filter(it -> it.ownPage().isPresent() && initiative(it, id).isPresent())
+                .findFirst()
+                .flatMap(RecordType::ownPage)
+                .map(it -> it.replace("{id}", id.toString()));
     }
 }

@@ -8,6 +8,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.audit.AuditStream;
@@ -35,24 +37,28 @@ class RecordsOnPages {
         }
     }
 
+    private static final Pattern INITIATIVE_PAGE = Pattern.compile("/initiatives/([0-9a-f-]{36})(/.+)");
+
     private final SingletonSupplier<List<Combined>> pages;
     private final SingletonSupplier<List<OtherPages>> others;
+    private final RecordTypes types;
     private final CurrentReader reader;
     private final JdbcClient jdbc;
 
-    RecordsOnPages(RecordTypes types, CurrentReader reader, JdbcClient jdbc) {
-        this.pages = SingletonSupplier.of(() -> combine(types));
+    RecordsOnPages(RecordTypes types, DeclaredComparisons comparisons, CurrentReader reader, JdbcClient jdbc) {
+        this.pages = SingletonSupplier.of(() -> combine(types, comparisons));
+        this.types = types;
         this.others = SingletonSupplier.of(() -> types.all(OtherPages.class));
         this.reader = reader;
         this.jdbc = jdbc;
     }
 
-    private static List<Combined> combine(RecordTypes types) {
-        Stream<PageContent> listsOfSimpleRecords = types.all().stream()
-                .filter(type -> !type.fields().isEmpty())
+    private static List<Combined> combine(RecordTypes types, DeclaredComparisons comparisons) {
+        Stream<PageContent> lists = types.all().stream()
                 .flatMap(type -> type.all(InitiativeSection.class).stream()
-                        .map(it -> PageContent.initiative(it.path(), type.name())));
-        return Stream.concat(types.all(PageContent.class).stream(), listsOfSimpleRecords)
+                        .map(it -> new PageContent(Mode.INITIATIVE, it.path(), null, comparisons.kinds(type))))
+                .filter(it -> !it.kinds().isEmpty());
+        return Stream.concat(types.all(PageContent.class).stream(), lists)
                 .collect(Collectors.groupingBy(it -> it.mode() + it.path(), TreeMap::new, Collectors.toList()))
                 .values()
                 .stream()
@@ -68,11 +74,29 @@ class RecordsOnPages {
     }
 
     List<DisplayedRecords> on(String page) {
-        return Stream.concat(
+        return Stream.of(
+                        Stream.of(listed(page)),
                         others.obtain().stream().map(it -> it.summary().apply(page)),
                         pages.obtain().stream().map(it -> summary(it, page)))
+                .flatMap(it -> it)
                 .flatMap(Optional::stream)
                 .toList();
+    }
+
+    /** A list repeats whatever the pages of its records warn of, such as a forged answer in one of their steps. */
+    private Optional<DisplayedRecords> listed(String page) {
+        Matcher list = INITIATIVE_PAGE.matcher(page);
+        return !list.matches()
+                ? Optional.empty()
+                : types.listedOn("/initiatives/{id}" + list.group(2))
+                        .flatMap(RecordType::ownPage)
+                        .filter(it -> it.contains("{id}"))
+                        .map(PagePath::new)
+                        .map(own -> new DisplayedRecords(
+                                Set.of(new AuditStream("initiative:" + list.group(1))),
+                                Set.of(),
+                                it -> it.path() != null && own.thing(it.path()).isPresent(),
+                                false));
     }
 
     private Optional<DisplayedRecords> summary(Combined content, String page) {

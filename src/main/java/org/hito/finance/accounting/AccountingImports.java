@@ -91,7 +91,7 @@ public class AccountingImports {
         LedgerWriter.Written written = writer.write(initiative, file, () -> task.advance(1));
         UUID batch = null;
         if (confirmed && !written.items().isEmpty()) {
-            batch = batches.open(AccountingImporter.NAME, initiative, upload.fileName())
+            batch = batches.open(AccountingImporter.NAME, initiative, upload.fileName(), upload.sha256())
                     .id();
             batches.add(batch, written.items());
         }

@@ -92,7 +92,7 @@ class ConfirmAttendance implements ButtonCommand<Upload, ConfirmAttendance.Impor
         if (present.isEmpty()) {
             throw StateConflict.harmless("attendance.nothing");
         }
-        UUID batch = batches.open(AttendanceImporter.NAME, event.initiative(), upload.fileName())
+        UUID batch = batches.open(AttendanceImporter.NAME, event.initiative(), upload.fileName(), upload.sha256())
                 .id();
         List<Organisation> added = firms(matches, Set.of(AttendanceChange.REGISTER));
         register.add(added, batch);

@@ -331,7 +331,16 @@ class ChargeRecords implements RecordDeclaration {
         }
     }
 
+    /** A free delivery has no charge, and appears on the page of its service. */
     private Rows of(String query) {
-        return rows.of("/charges/{id}", DELIVERY, query);
+        return rows.of(
+                "/charges/{id}",
+                DELIVERY,
+                """
+                SELECT q.*, (SELECT '/services/' || d.service FROM service_delivery d
+                             WHERE d.id = q.delivery AND d.price_amount IS NULL) AS shown_on
+                FROM (%s) q
+                """
+                        .formatted(query));
     }
 }

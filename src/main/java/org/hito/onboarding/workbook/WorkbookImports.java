@@ -114,7 +114,7 @@ public class WorkbookImports {
         if (recorded.items().isEmpty()) {
             throw StateConflict.harmless("problem.workbook-nothing-new");
         }
-        UUID batch = batches.open(HistoricalDataAccess.KIND, recorded.initiative(), upload.fileName())
+        UUID batch = batches.open(HistoricalDataAccess.KIND, recorded.initiative(), upload.fileName(), upload.sha256())
                 .id();
         batches.add(batch, recorded.items());
         if (upload.scope() == null || !recorded.decisions().isEmpty()) {

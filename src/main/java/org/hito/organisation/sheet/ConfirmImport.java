@@ -192,7 +192,8 @@ public class ConfirmImport
         }
         boolean withoutSimilar = Boolean.TRUE.equals(input.leaveOutSimilar());
         Map<Integer, ImportEnrolment.Candidate> joining = joining(file, input);
-        UUID batch = batches.open(ImportRecords.KIND, null, file.fileName()).id();
+        UUID batch = batches.open(ImportRecords.KIND, null, file.fileName(), file.sha256())
+                .id();
         Consumer<List<ImportItem>> items = some -> batches.add(batch, some);
         table.inBatches(id, ImportTable.LineFilter.GOOD, lines -> {
             List<Organisation> made = new ArrayList<>();

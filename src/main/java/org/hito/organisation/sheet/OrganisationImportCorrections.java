@@ -96,7 +96,8 @@ public class OrganisationImportCorrections {
                 : taken.stream()
                         .filter(Objects::nonNull)
                         .collect(Collectors.toMap(SelectedCorrection::line, it -> it, (one, other) -> one));
-        UUID batch = batches.open(ImportRecords.KIND, null, imports.get(id).fileName())
+        OrganisationImport file = imports.get(id);
+        UUID batch = batches.open(ImportRecords.KIND, null, file.fileName(), file.sha256())
                 .id();
         AtomicBoolean found = new AtomicBoolean();
         table.inBatches(id, ImportTable.LineFilter.CORRECTING, some -> {

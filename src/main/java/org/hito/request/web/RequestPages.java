@@ -1,6 +1,5 @@
 package org.hito.request.web;
 
-import java.util.Locale;
 import java.util.UUID;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.initiative.Initiatives;
@@ -9,6 +8,8 @@ import org.hito.platform.Ids;
 import org.hito.platform.list.Column;
 import org.hito.platform.list.Lists;
 import org.hito.platform.list.RecordList;
+import org.hito.platform.list.SqlSource;
+import org.hito.platform.web.ListExport;
 import org.hito.request.Request;
 import org.hito.request.RequestProgress;
 import org.hito.request.RequestStatus;
@@ -16,7 +17,6 @@ import org.hito.request.RequestTypes;
 import org.hito.request.RequestViews;
 import org.hito.request.RequestViews.RequestSummary;
 import org.hito.request.Requests;
-import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -37,7 +37,6 @@ class RequestPages {
     private final Initiatives initiatives;
     private final TeamAccess team;
     private final Lists lists;
-    private final MessageSource messages;
 
     RequestPages(
             Requests requests,
@@ -47,8 +46,7 @@ class RequestPages {
             InitiativeFrames frames,
             Initiatives initiatives,
             TeamAccess team,
-            Lists lists,
-            MessageSource messages) {
+            Lists lists) {
         this.requests = requests;
         this.types = types;
         this.views = views;
@@ -57,15 +55,30 @@ class RequestPages {
         this.initiatives = initiatives;
         this.team = team;
         this.lists = lists;
-        this.messages = messages;
     }
 
     @GetMapping("/initiatives/{id}/requests")
-    String all(@PathVariable String id, Model model, Locale locale) {
-        String overdue = messages.getMessage("requests.overdue", null, locale);
+    String ofInitiative(@PathVariable String id, Model model) {
         UUID initiative = Ids.ofInitiative(id);
-        RecordList<RequestSummary> list =
-                lists.of("requests", requests.of(initiative).with(views::summaries));
+        list(requests.of(initiative)).addTo(model);
+        model.addAttribute("initiative", frames.of(initiative));
+        model.addAttribute("types", types.mineIn(initiative));
+        return "request/list";
+    }
+
+    @GetMapping("/audit/requests")
+    String all(Model model) {
+        RecordList<RequestSummary> list = list(requests.all());
+        list.text("initiative", RequestSummary::initiativeName)
+                .sql("(SELECT i.name FROM initiative_view i WHERE i.id = r.initiative)")
+                .searched();
+        list.addTo(model);
+        model.addAttribute("lead", "requests.amount.about");
+        return "fragments/list-page";
+    }
+
+    private RecordList<RequestSummary> list(SqlSource<Request> source) {
+        RecordList<RequestSummary> list = lists.of("requests", source.with(views::summaries));
         Column<RequestSummary> subject = list.text("request-subject", RequestSummary::subject)
                 .sql("subject")
                 .searched()
@@ -74,7 +87,7 @@ class RequestPages {
                 .sql("reference")
                 .searched()
                 .below(subject);
-        list.text("request-type", RequestSummary::name).sql("name").searched();
+        list.text("request-type", RequestSummary::name).sql("name").searched().below(subject);
         list.text("requester", RequestSummary::requesterName);
         list.time("date", RequestSummary::startedAt).sql("started_at").filter();
         Column<RequestSummary> status = list.status("status", RequestStatus.class, RequestSummary::status)
@@ -82,11 +95,13 @@ class RequestPages {
                 .filter();
         list.text("outcome", RequestSummary::outcomeLabel).below(status);
         Column<RequestSummary> holders = list.text("holders", it -> String.join(", ", it.holders()));
-        list.text("overdue", it -> it.overdue() ? overdue : null).below(holders).lateIf(RequestSummary::overdue);
-        list.empty("requests.none").addTo(model);
-        model.addAttribute("initiative", frames.of(initiative));
-        model.addAttribute("types", types.mineIn(initiative));
-        return "request/list";
+        list.text("overdue", it -> it.overdue() ? ListExport.text("requests.overdue") : null)
+                .below(holders)
+                .lateIf(RequestSummary::overdue);
+        Column<RequestSummary> amount = list.money("amount", RequestSummary::amount, RequestSummary::currency);
+        list.text("currency", RequestSummary::currency).exportOnly();
+        list.text("amount-label", RequestSummary::amountLabel).below(amount);
+        return list.empty("requests.none");
     }
 
     @GetMapping("/requests/{id}")

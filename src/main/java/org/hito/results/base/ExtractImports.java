@@ -43,10 +43,10 @@ class ExtractImports implements ImportReversal {
                 it -> BusinessBases.PAGE.replace("{id}", it.owner().toString()));
     }
 
-    UUID add(String fileName, CountedExtract extract) {
+    UUID add(String fileName, String sha256, CountedExtract extract) {
         UUID initiative = extract.scope().initiative();
         locks.lock(initiative);
-        UUID id = batches.open(KIND, initiative, fileName).id();
+        UUID id = batches.open(KIND, initiative, fileName, sha256).id();
         table.add(id, extract);
         batches.add(id, List.of(ImportItem.created(TYPE, id)));
         return id;

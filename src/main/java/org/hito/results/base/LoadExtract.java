@@ -12,6 +12,7 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
+import org.hito.platform.Sha256;
 import org.hito.platform.file.FileNames;
 import org.hito.spreadsheet.file.SheetStreamer;
 import org.hito.spreadsheet.mapping.Answers;
@@ -87,7 +88,8 @@ public class LoadExtract {
         if (revision != null && !RegisterExtract.REVISIONS.contains(revision)) {
             throw new BadInput("problem.extract-revision");
         }
-        return new UploadedExtract(UUID.randomUUID(), initiative.id(), name, copy(name, file), day, source, revision);
+        return new UploadedExtract(
+                UUID.randomUUID(), initiative.id(), name, Sha256.hex(file), copy(name, file), day, source, revision);
     }
 
     private ExtractFile copy(String name, Resource file) {
@@ -140,7 +142,7 @@ public class LoadExtract {
     private BusinessBase store(
             Initiative initiative, UploadedExtract upload, CountedExtract counted, List<Remark> assumptions) {
         team.permission(initiative.id()).require();
-        UUID id = imports.add(upload.fileName(), counted);
+        UUID id = imports.add(upload.fileName(), upload.sha256(), counted);
         return bases.by(initiative, it -> it.id().equals(id))
                 .loaded(id, assumptions.stream().map(it -> it.in(texts)).toList());
     }

@@ -12,6 +12,7 @@ record UploadedExtract(
         UUID id,
         UUID initiative,
         String fileName,
+        String sha256,
         ExtractFile file,
         LocalDate asOf,
         String source,

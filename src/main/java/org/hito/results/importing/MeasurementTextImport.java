@@ -15,11 +15,14 @@ import org.springframework.stereotype.Component;
  * parse the text.
  *
  * @param fileName of the upload from which a page made the text; otherwise empty
+ * @param sha256 of that upload; otherwise empty
  */
-public record MeasurementTextImport(Initiative initiative, Answers answers, String fileName) {
+public record MeasurementTextImport(Initiative initiative, Answers answers, String fileName, String sha256) {
 
     /** The variable of the target in which a page passes the file name. */
     public static final String FILE_NAME = "fileName";
+
+    public static final String SHA256 = "sha256";
 
     @Component
     static class Loader implements SubjectLoader<MeasurementTextImport> {
@@ -38,7 +41,8 @@ public record MeasurementTextImport(Initiative initiative, Answers answers, Stri
             for (String name : PARAMETERS) {
                 answers = answers.with(name, target.parameter(name));
             }
-            return new MeasurementTextImport(initiatives.find(target), answers, target.text(FILE_NAME));
+            return new MeasurementTextImport(
+                    initiatives.find(target), answers, target.text(FILE_NAME), target.text(SHA256));
         }
 
         @Override

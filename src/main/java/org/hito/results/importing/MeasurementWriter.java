@@ -15,6 +15,7 @@ import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CurrentUser;
+import org.hito.platform.Sha256;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.measurement.FirmValue;
 import org.hito.results.measurement.FirmValues;
@@ -71,12 +72,16 @@ class MeasurementWriter {
      * @return the id of the import; null if there is no value
      */
     @Nullable
-    UUID write(MeasurementTextImport source, List<CheckedValue> values) {
+    UUID write(MeasurementTextImport source, @Nullable String text, List<CheckedValue> values) {
         if (values.isEmpty()) {
             return null;
         }
-        UUID id =
-                batches.open(KIND, source.initiative().id(), source.fileName()).id();
+        UUID id = batches.open(
+                        KIND,
+                        source.initiative().id(),
+                        source.fileName(),
+                        source.sha256().isEmpty() ? Sha256.hex(Objects.toString(text, "")) : source.sha256())
+                .id();
         Map<UUID, List<CheckedValue>> byIndicator = values.stream()
                 .collect(Collectors.groupingBy(it -> it.indicator().id(), TreeMap::new, Collectors.toList()));
         try (ImportProgress.Task task = progress.track(source.fileName())) {

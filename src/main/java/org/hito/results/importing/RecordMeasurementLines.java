@@ -89,7 +89,7 @@ public class RecordMeasurementLines
                         .distinct()
                         .toList());
         List<CheckedValue> ready = preview.ready();
-        UUID batch = writer.write(subject, ready);
+        UUID batch = writer.write(subject, input.text(), ready);
         return new Recorded(ready.size(), preview.warnings(texts), batch);
     }
 

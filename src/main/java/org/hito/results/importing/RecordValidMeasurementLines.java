@@ -91,7 +91,7 @@ public class RecordValidMeasurementLines
         List<CheckedValue> ready = preview.ready().stream()
                 .filter(it -> !invalidRows.contains(it.read().row()))
                 .toList();
-        UUID batch = writer.write(subject, ready);
+        UUID batch = writer.write(subject, input.text(), ready);
         return new PartialImportResult(
                 ready.size(),
                 invalidRows.isEmpty() ? "" : remainder(text, preview, invalidRows),

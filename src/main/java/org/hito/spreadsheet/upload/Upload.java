@@ -2,6 +2,8 @@ package org.hito.spreadsheet.upload;
 
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import org.hito.platform.Sha256;
 import org.hito.spreadsheet.mapping.Mapping;
 import org.jspecify.annotations.Nullable;
 
@@ -15,5 +17,10 @@ public record Upload(UUID id, @Nullable UUID scope, List<UploadedFile> files, Ma
     /** The path of the page where the columns are corrected. */
     public static String columnsPath(UUID id) {
         return "/imports/columns/" + id;
+    }
+
+    /** Of each file, in the order of {@link #fileName}. */
+    public String sha256() {
+        return files.stream().map(it -> Sha256.hex(it.content())).collect(Collectors.joining(", "));
     }
 }

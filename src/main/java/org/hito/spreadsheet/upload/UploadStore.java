@@ -9,6 +9,7 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.NotFound;
+import org.hito.platform.Sha256;
 import org.hito.platform.scheduling.OnTheHour;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.MappingSummary;
@@ -107,6 +108,14 @@ public class UploadStore {
                 .param(id)
                 .query(String.class)
                 .optional()
+                .orElse("");
+    }
+
+    /** Of the upload's first file. Empty if the upload is gone. */
+    public String sha256(UUID id) {
+        return files(id).stream()
+                .findFirst()
+                .map(it -> Sha256.hex(it.content()))
                 .orElse("");
     }
 

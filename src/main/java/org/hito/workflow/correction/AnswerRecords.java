@@ -6,7 +6,10 @@ import static org.hito.audit.Comparison.UNTOLD;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
@@ -15,10 +18,13 @@ import org.hito.audit.Comparison.Rows;
 import org.hito.audit.Comparison.Share;
 import org.hito.audit.ErasureTerms;
 import org.hito.audit.record.AuditedRows;
+import org.hito.audit.record.DisplayedRecords;
 import org.hito.audit.record.PageFiles;
 import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordLookup;
 import org.hito.audit.record.RecordType;
+import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -43,14 +49,18 @@ class AnswerRecords implements RecordDeclaration {
     /** Answers that belong to no initiative appear in the system audit log. */
     private static final String SYSTEM = "/audit/system";
 
+    private static final Pattern RECORD_PAGE = Pattern.compile("/(?!initiatives/)[a-z-]+/([0-9a-f-]{36})");
+
     private final AuditedRows rows;
     private final JdbcClient jdbc;
     private final JsonMapper json;
+    private final RecordLookup records;
 
-    AnswerRecords(AuditedRows rows, JdbcClient jdbc, JsonMapper json) {
+    AnswerRecords(AuditedRows rows, JdbcClient jdbc, JsonMapper json, RecordLookup records) {
         this.rows = rows;
         this.jdbc = jdbc;
         this.json = json;
+        this.records = records;
     }
 
     @Override
@@ -60,7 +70,19 @@ class AnswerRecords implements RecordDeclaration {
                 .files(PageFiles.onPage(
                         "/initiatives/{id}/diagram/{process}/steps/{element}",
                         "SELECT data FROM inbox_entry WHERE initiative = CAST(:id AS uuid) AND element = :element"))
+                .shownOn(this::ofRecord)
                 .comparedBy(this::comparisons));
+    }
+
+    /** The id of a record is the business key of its process, so its page warns of its steps without a declaration of its own. */
+    private Optional<DisplayedRecords> ofRecord(String page) {
+        return Optional.of(RECORD_PAGE.matcher(page))
+                .filter(Matcher::matches)
+                .map(it -> DisplayedRecords.listing(
+                        Set.of(), ANSWER, () -> jdbc.sql("SELECT task FROM inbox_entry WHERE business_key = ?")
+                                .param(it.group(1))
+                                .query((row, n) -> row.getString(1))
+                                .set()));
     }
 
     private List<Comparison> comparisons() {
@@ -75,7 +97,7 @@ class AnswerRecords implements RecordDeclaration {
                                 Match.EACH,
                                 new Answers(
                                         """
-                                        SELECT initiative, task, form, data AS "data:json", author AS actor, at AS "submittedAt"
+                                        SELECT initiative, business_key, task, form, data AS "data:json", author AS actor, at AS "submittedAt"
                                         FROM inbox_entry WHERE grounds IS NULL AND (process <> 'brought-in' OR NOT EXISTS (
                                           SELECT 1 FROM audit_entry a WHERE a.stream = 'initiative:' || initiative AND a.event = 'initiative.brought-in'))
                                         """),
@@ -89,7 +111,7 @@ class AnswerRecords implements RecordDeclaration {
                                 Match.EACH,
                                 new Answers(
                                         """
-                                        SELECT * FROM (SELECT initiative, task, form, grounds, data, author AS actor, at AS "submittedAt",
+                                        SELECT * FROM (SELECT initiative, business_key, task, form, grounds, data, author AS actor, at AS "submittedAt",
                                             lag(data) OVER (PARTITION BY initiative, task ORDER BY at, id) AS before
                                           FROM inbox_entry e
                                           WHERE EXISTS (SELECT 1 FROM inbox_entry c
@@ -125,7 +147,7 @@ class AnswerRecords implements RecordDeclaration {
         }
     }
 
-    /** The stored answers, each linked to the dossier page that shows it. */
+    /** The stored answers, each linked to the page of its record, or else to the dossier. */
     private final class Answers implements Rows {
 
         private final Rows found;
@@ -140,9 +162,17 @@ class AnswerRecords implements RecordDeclaration {
         }
 
         private Row placed(Row row) {
-            return row.stream().equals(AuditStream.SYSTEM)
-                    ? new Row(row.stream(), row.ids(), row.values(), SYSTEM)
-                    : row;
+            if (row.stream().equals(AuditStream.SYSTEM)) {
+                return new Row(row.stream(), row.ids(), row.values(), SYSTEM);
+            }
+            return Objects.equals(row.values().get("business_key"), row.values().get("initiative"))
+                    ? row
+                    : new Row(row.stream(), row.ids(), row.values(), null);
+        }
+
+        @Override
+        public List<Row> named(Set<String> tasks) {
+            return found.having(TASK, tasks).stream().map(this::placed).toList();
         }
 
         @Override
@@ -152,7 +182,7 @@ class AnswerRecords implements RecordDeclaration {
 
         @Override
         public List<Row> on(String page) {
-            return found.on(page);
+            return found.on(page).stream().map(this::placed).toList();
         }
 
         @Override
@@ -165,14 +195,18 @@ class AnswerRecords implements RecordDeclaration {
             return found.of(share).stream().map(this::placed).toList();
         }
 
-        /** Finds the page of a deleted answer through its task, which still has the initiative. */
+        /** The task of a deleted answer still names its record. */
         @Override
         public @Nullable String page(AuditStream history, Map<String, String> named) {
-            return jdbc.sql("SELECT initiative::text FROM inbox_task WHERE id = ? AND initiative IS NOT NULL")
-                    .param(Objects.requireNonNull(named.get(TASK)))
+            return jdbc.sql(
+                            "SELECT business_key FROM inbox_entry WHERE task = :task UNION SELECT business_key FROM inbox_task WHERE id = :task LIMIT 1")
+                    .param(TASK, named.get(TASK))
                     .query(String.class)
                     .optional()
-                    .map(PAGE::formatted)
+                    .flatMap(Ids::find)
+                    .filter(it -> !history.equals(AuditStream.initiative(it)))
+                    .flatMap(records::page)
+                    .or(() -> history.initiative().map(PAGE::formatted))
                     .orElse(null);
         }
     }

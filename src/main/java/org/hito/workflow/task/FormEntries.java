@@ -2,12 +2,14 @@ package org.hito.workflow.task;
 
 import java.sql.Timestamp;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.hito.platform.RequestCache;
 import org.hito.workflow.engine.DeployedForms.DeployedForm;
 import org.hito.workflow.prefill.FormAnswerSource;
@@ -81,6 +83,17 @@ public class FormEntries implements FormAnswerSource {
     }
 
     private record About(String businessKey) {}
+
+    /** The same for several records, by business key. */
+    public Map<String, List<FormEntry>> about(Collection<String> businessKeys) {
+        return jdbc
+                .sql("SELECT * FROM inbox_entry WHERE business_key = ANY (?) ORDER BY at, id")
+                .param(businessKeys.toArray(String[]::new))
+                .query(row())
+                .list()
+                .stream()
+                .collect(Collectors.groupingBy(FormEntry::businessKey));
+    }
 
     /** Like {@link #about}, without the ballots and opinions of council members. */
     List<FormEntry> withoutBallots(String businessKey) {

@@ -46,6 +46,10 @@ class ListExportIT {
             strings = {
                 "/initiatives",
                 "/findings",
+                "/audit/waivers",
+                "/audit/corrections",
+                "/audit/imports",
+                "/audit/requests",
                 "/conditions?all=true",
                 "/minutes",
                 "/decisions",
@@ -98,6 +102,10 @@ class ListExportIT {
     @ValueSource(
             strings = {
                 "/findings?q=a",
+                "/audit/waivers?from=2020-01-01",
+                "/audit/corrections",
+                "/audit/imports?from=2020-01-01",
+                "/audit/requests?from=2020-01-01",
                 "/conditions?all=true",
                 "/services",
                 "/movements",

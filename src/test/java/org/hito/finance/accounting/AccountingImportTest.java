@@ -1,6 +1,7 @@
 package org.hito.finance.accounting;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.multipart;
 
 import java.nio.charset.StandardCharsets;
@@ -11,11 +12,15 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.hito.creation.phase.CreationScene;
 import org.hito.finance.MoneyScene;
+import org.hito.platform.Sha256;
 import org.hito.testing.Answer;
+import org.hito.testing.As;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -343,5 +348,21 @@ class AccountingImportTest {
                 .param("initiative:" + money.stage.initiative())
                 .query(Long.class)
                 .single();
+    }
+
+    @Test
+    void anAuditorFindsTheFileWithItsHashAndTotalsAndACorrectionWithBothValues(@Autowired As as) {
+        String rows = row(5, "Ingreso;700;Giro;;") + row(4, "Gasto;300;Taller;Imprenta;");
+        confirm(200, upload(rows));
+        money.correct(200, "movement", money.spend(pledge, 31), "amount", 13);
+        UUID auditor = money.bean(CreationScene.class).person("auditor", "AUDITOR");
+        UnaryOperator<String> page =
+                path -> Answer.of(money.api.mvc(), 200, get(path).with(as.visitor(auditor)));
+
+        assertThat(page.apply("/audit/imports?q=" + Sha256.hex(HEADINGS + rows)))
+                .contains("Ingresos: 700 COP; Gastos: 300 COP");
+        assertThat(List.of("/audit/corrections?kind=CORRECTION&q=" + pledge, "/audit/clues?clue=REOPENED"))
+                .map(page)
+                .allSatisfy(it -> assertThat(it).contains("corrigió el movimiento", "31 → 13"));
     }
 }

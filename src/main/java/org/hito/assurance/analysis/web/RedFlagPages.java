@@ -8,12 +8,14 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.hito.assurance.analysis.RedFlag;
 import org.hito.assurance.analysis.RedFlags;
 import org.hito.assurance.analysis.RedFlags.Firm;
 import org.hito.assurance.analysis.RedFlags.FlaggedEntry;
 import org.hito.audit.AccessAuditWriter;
 import org.hito.history.AuditNames;
+import org.hito.history.EntryChanges;
 import org.hito.history.InitiativeHistory.DescribedEntry;
 import org.hito.history.web.AuditEntryJson;
 import org.hito.history.web.HistoryLine;
@@ -50,7 +52,8 @@ class RedFlagPages {
             "analysis.clues.before.entry",
             "portfolio.entry.hash",
             "analysis.clues.firm",
-            "analysis.clues.firm.how");
+            "analysis.clues.firm.how",
+            "export.column.changes");
 
     /** A page waits no longer than this for unscanned streams, and says so. Downloads and the API wait for the complete scan. */
     private static final Duration PATIENCE = Duration.ofSeconds(2);
@@ -63,7 +66,8 @@ class RedFlagPages {
             String history,
             @Nullable HistoryLine before,
             @Nullable String day,
-            @Nullable Firm firm) {}
+            @Nullable Firm firm,
+            List<EntryChanges.ChangedValue> changes) {}
 
     /**
      * @param before a related earlier entry of the same stream, or null
@@ -72,7 +76,11 @@ class RedFlagPages {
      */
     @Schema(name = "Clue")
     record RedFlagJson(
-            AuditEntryJson entry, @Nullable AuditEntryJson before, @Nullable String day, @Nullable Firm firm) {}
+            AuditEntryJson entry,
+            @Nullable AuditEntryJson before,
+            @Nullable String day,
+            @Nullable Firm firm,
+            List<EntryChanges.ChangedValue> changes) {}
 
     private final RedFlags redFlags;
     private final AuditNames names;
@@ -115,7 +123,8 @@ class RedFlagPages {
                                 histories.getOrDefault(it.entry().entry().stream(), ""),
                                 it.before() == null ? null : line(it.before()),
                                 it.day(),
-                                it.firm()))
+                                it.firm(),
+                                it.changes()))
                         .toList());
         return "assurance/audit-clues";
     }
@@ -170,7 +179,8 @@ class RedFlagPages {
                 AuditEntryJson.of(it.entry(), calendar),
                 it.before() == null ? null : AuditEntryJson.of(it.before(), calendar),
                 it.day(),
-                it.firm());
+                it.firm(),
+                it.changes());
     }
 
     private List<List<@Nullable Object>> lines(List<FlaggedEntry> page) {
@@ -201,7 +211,8 @@ class RedFlagPages {
                 it.firm() == null ? null : it.firm().name(),
                 it.firm() == null
                         ? null
-                        : messages.getMessage(matchKey(it.firm()), null, LocaleContextHolder.getLocale()));
+                        : messages.getMessage(matchKey(it.firm()), null, LocaleContextHolder.getLocale()),
+                it.changes().stream().map(EntryChanges.ChangedValue::line).collect(Collectors.joining("; ")));
     }
 
     private Map<String, String> histories(List<FlaggedEntry> found) {

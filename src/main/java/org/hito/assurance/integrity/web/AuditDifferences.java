@@ -153,4 +153,9 @@ public class AuditDifferences {
     private static String text(@Nullable String value) {
         return Objects.requireNonNullElse(value, "");
     }
+
+    /** Whether a list marks the row that links to this page. */
+    public boolean marks(@Nullable String page) {
+        return page != null && known.current().stream().anyMatch(it -> page.equals(it.path()));
+    }
 }

@@ -186,7 +186,9 @@ class MeasurementImportPages {
             flash.addFlashAttribute("noticeTone", "warm");
             return "redirect:" + importer.previewPath(initiative, upload);
         }
-        Target target = Target.of(initiative).with(MeasurementTextImport.FILE_NAME, uploads.fileName(upload));
+        Target target = Target.of(initiative)
+                .with(MeasurementTextImport.FILE_NAME, uploads.fileName(upload))
+                .with(MeasurementTextImport.SHA256, uploads.sha256(upload));
         Object[] count = {command.applyAsInt(target, text)};
         uploads.delete(upload);
         flash.addFlashAttribute(
