@@ -43,6 +43,11 @@ class RecipientResolver {
         return people(round.roll().stream());
     }
 
+    /** Those who were asked to vote, and are not recused. */
+    static Set<UUID> voters(Round round) {
+        return people(round.roll().stream().filter(it -> it.recusal() == null));
+    }
+
     /** Those who may vote and have not. */
     static Set<UUID> awaited(Round round) {
         return people(round.roll().stream().filter(RollSeat::awaited));

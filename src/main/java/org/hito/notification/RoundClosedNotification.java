@@ -10,6 +10,7 @@ import org.hito.council.round.RoundAccess;
 import org.hito.council.round.RoundAdjourned;
 import org.hito.council.round.RoundClosed;
 import org.hito.council.round.RoundLapsed;
+import org.hito.council.round.RoundRecalled;
 import org.hito.council.round.SessionLookup;
 import org.hito.council.rule.Outcome;
 import org.hito.platform.web.DateFormatter;
@@ -19,9 +20,11 @@ import org.springframework.context.event.EventListener;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Notifies a council's members and the initiative's team when a voting round is decided, adjourned or lapses. */
+/** Notifies a council's members and the initiative's team when a voting round is decided, adjourned, recalled or lapses. */
 @Component
 class RoundClosedNotification implements NotificationKind {
+
+    private static final String RECALLED = "recalled";
 
     private final Outbox outbox;
     private final RoundNotificationContent rounds;
@@ -73,6 +76,11 @@ class RoundClosedNotification implements NotificationKind {
         put(event.round(), event.item());
     }
 
+    @EventListener
+    void on(RoundRecalled event) {
+        outbox.put(this, event.round().toString(), Map.of("item", event.item().toString(), RECALLED, "true"));
+    }
+
     private void put(UUID round, UUID item) {
         outbox.put(this, round.toString(), Map.of("item", item.toString()));
     }
@@ -80,7 +88,13 @@ class RoundClosedNotification implements NotificationKind {
     @Override
     public Optional<NotificationContent> news(OutboxEvent outboxEvent) {
         return rounds.find(UUID.fromString(outboxEvent.fact("item")), UUID.fromString(outboxEvent.subject()))
-                .flatMap(this::contentOf);
+                .flatMap(it -> outboxEvent.facts().containsKey(RECALLED) ? recallOf(it) : contentOf(it));
+    }
+
+    private Optional<NotificationContent> recallOf(Round round) {
+        return round.call().inSession()
+                ? Optional.empty()
+                : Optional.of(rounds.of(round, RecipientResolver.voters(round), "notification.round-recalled"));
     }
 
     private Optional<NotificationContent> contentOf(Round round) {

@@ -89,7 +89,6 @@ class RoundClosingNotification implements NotificationKind {
     public Optional<NotificationContent> news(OutboxEvent outboxEvent) {
         return rounds.find(UUID.fromString(outboxEvent.fact("item")), UUID.fromString(outboxEvent.subject()))
                 .filter(Round::open)
-                .map(round -> rounds.withDeadline(
-                        rounds.of(round, RecipientResolver.awaited(round), "notification.round-closing"), round));
+                .map(round -> rounds.callToVote(round, RecipientResolver.awaited(round), "notification.round-closing"));
     }
 }

@@ -1,17 +1,20 @@
 package org.hito.notification;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.council.body.Bodies;
-import org.hito.council.item.FrozenText;
 import org.hito.council.item.Item;
+import org.hito.council.item.ItemSummaries;
 import org.hito.council.item.ItemTitles;
+import org.hito.council.round.EarlierSubmissions;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.web.DateFormatter;
+import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
@@ -26,6 +29,8 @@ class RoundNotificationContent {
     private final ItemTitles titles;
     private final DateFormatter dateFormatter;
     private final MessageSource texts;
+    private final ItemSummaries summaries;
+    private final EarlierSubmissions earlierSubmissions;
 
     RoundNotificationContent(
             RoundList rounds,
@@ -33,13 +38,17 @@ class RoundNotificationContent {
             Initiatives initiatives,
             ItemTitles titles,
             DateFormatter dateFormatter,
-            MessageSource texts) {
+            MessageSource texts,
+            ItemSummaries summaries,
+            EarlierSubmissions earlierSubmissions) {
         this.rounds = rounds;
         this.bodies = bodies;
         this.initiatives = initiatives;
         this.titles = titles;
         this.dateFormatter = dateFormatter;
         this.texts = texts;
+        this.summaries = summaries;
+        this.earlierSubmissions = earlierSubmissions;
     }
 
     Optional<Round> find(UUID item, UUID round) {
@@ -68,7 +77,7 @@ class RoundNotificationContent {
                                         .find(initiative)
                                         .map(Initiative::name)
                                         .orElse(null))
-                .with("asked", item.aboutRequest() ? String.join("; ", FrozenText.firstList(item.text())) : null)
+                .with("asked", item.aboutRequest() ? asked(item) : null)
                 .withholding("asked", round::documentsHiddenFrom)
                 .with("body", bodies.get(item.body()).nameAt(round.end().at()))
                 .with(
@@ -78,7 +87,24 @@ class RoundNotificationContent {
                                 : null);
     }
 
-    NotificationContent withDeadline(NotificationContent notificationContent, Round round) {
-        return notificationContent.with("deadline", dateFormatter.moment(round.deadline()));
+    /** For those who have yet to vote: also what is asked, whether it was submitted before, and the deadline. */
+    NotificationContent callToVote(Round round, Set<UUID> readers, String messageKey) {
+        Item item = round.item();
+        boolean again =
+                item.submission() > 1 || earlierSubmissions.lastDecided(item).isPresent();
+        return of(round, readers, messageKey)
+                .with("asked", item.aboutRequest() ? null : asked(item))
+                .with(
+                        "submission",
+                        texts.getMessage(
+                                again ? "notification.submission.again" : "notification.submission.first",
+                                null,
+                                LocaleContextHolder.getLocale()))
+                .with("deadline", dateFormatter.moment(round.deadline()));
+    }
+
+    private @Nullable String asked(Item item) {
+        List<String> lines = summaries.of(item);
+        return lines.isEmpty() ? null : String.join("; ", lines).replace(".; ", ". ");
     }
 }

@@ -61,7 +61,7 @@ class RoundOpenedNotification implements NotificationKind {
                     Set<UUID> readers = RecipientResolver.awaited(round).stream()
                             .filter(it -> subject.size() == 1 || subject.contains(it))
                             .collect(Collectors.toSet());
-                    return rounds.withDeadline(rounds.of(round, readers, "notification.round-opened"), round);
+                    return rounds.callToVote(round, readers, "notification.round-opened");
                 });
     }
 }

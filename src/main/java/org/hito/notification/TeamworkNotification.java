@@ -1,5 +1,6 @@
 package org.hito.notification;
 
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -9,7 +10,9 @@ import java.util.stream.Stream;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Team;
 import org.hito.workflow.teamwork.ColleaguesAddressed;
+import org.jspecify.annotations.Nullable;
 import org.springframework.context.event.EventListener;
+import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
 /**
@@ -45,13 +48,24 @@ class TeamworkNotification implements NotificationKind {
                 this,
                 UUID.randomUUID().toString(),
                 Map.of(
-                        "event", event.event(),
-                        "initiative", event.initiative().toString(),
-                        "to", event.recipients().stream().map(UUID::toString).collect(Collectors.joining(",")),
-                        "sender", event.sender(),
-                        "title", event.title(),
-                        "path", event.path(),
-                        "asked", event.asked()));
+                        "event",
+                        event.event(),
+                        "initiative",
+                        event.initiative().toString(),
+                        "to",
+                        event.recipients().stream().map(UUID::toString).collect(Collectors.joining(",")),
+                        "sender",
+                        event.sender(),
+                        "title",
+                        MailRenderer.withLocale(NotificationPreference.SPANISH, event.title()),
+                        "title.en",
+                        MailRenderer.withLocale(Locale.ENGLISH, event.title()),
+                        "path",
+                        event.path(),
+                        "asked",
+                        MailRenderer.withLocale(NotificationPreference.SPANISH, event.asked()),
+                        "asked.en",
+                        MailRenderer.withLocale(Locale.ENGLISH, event.asked())));
     }
 
     @Override
@@ -64,12 +78,19 @@ class TeamworkNotification implements NotificationKind {
         return Optional.of(
                 NotificationContent.of(readers, "notification." + outboxEvent.fact("event"), outboxEvent.fact("path"))
                         .with("sender", outboxEvent.fact("sender"))
-                        .with("title", outboxEvent.fact("title"))
+                        .with("title", translated(outboxEvent, "title"))
                         .with(
                                 "asked",
-                                Optional.ofNullable(outboxEvent.facts().get("asked"))
+                                Optional.ofNullable(translated(outboxEvent, "asked"))
                                         .filter(it -> !it.isEmpty())
                                         .orElse(null))
                         .with("initiative", initiatives.get(initiative).name()));
+    }
+
+    private static @Nullable String translated(OutboxEvent event, String fact) {
+        return event.facts()
+                .getOrDefault(
+                        fact + "." + LocaleContextHolder.getLocale().getLanguage(),
+                        event.facts().get(fact));
     }
 }

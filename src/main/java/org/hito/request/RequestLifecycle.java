@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 import org.hito.initiative.InitiativeClosed;
 import org.hito.initiative.InitiativeHeld;
 import org.hito.initiative.InitiativeResumed;
@@ -72,11 +73,13 @@ class RequestLifecycle {
     void on(StartableProcess.Ended event) {
         String end = event.endEvent();
         table.ofProcess(event.businessKey()).ifPresent(request -> {
-            String outcome = end == null ? "" : models.labelIn(request.definition(), end, MODEL_LANGUAGE);
+            Function<Locale, String> label =
+                    language -> end == null ? "" : models.labelIn(request.definition(), end, language);
+            String outcome = label.apply(MODEL_LANGUAGE);
             if (table.end(request.id(), end, outcome, now())) {
                 // Another branch may have ended the process while the council was still voting.
                 votes.withdraw(request, outcome);
-                notifier.ended(request, outcome);
+                notifier.ended(request, outcome, label);
             }
         });
     }

@@ -1,8 +1,11 @@
 package org.hito.request;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.hito.initiative.Team;
 import org.hito.workflow.task.AnswerDifference;
@@ -13,6 +16,7 @@ import org.hito.workflow.task.StepAnswers;
 import org.hito.workflow.teamwork.Colleagues;
 import org.hito.workflow.teamwork.ColleaguesAddressed;
 import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
 /** Tells the requester, while in the team, that somebody has changed the request, and how it has ended. */
@@ -43,7 +47,7 @@ class RequesterNotifier {
 
     void changed(Request request, List<ReplacedAnswer> replaced) {
         if (!replaced.isEmpty()) {
-            String changes = differences.of(request.initiative(), replaced).stream()
+            Supplier<String> changes = () -> differences.of(request.initiative(), replaced).stream()
                     .map(AnswerDifference::line)
                     .map(RequestSummaryLines::oneLine)
                     .collect(Collectors.joining("; "));
@@ -51,13 +55,17 @@ class RequesterNotifier {
                     "request.changed",
                     request.initiative(),
                     List.of(request.requester()),
-                    request.reference() + " · " + changes,
+                    () -> request.reference() + " · " + changes.get(),
                     request.path());
         }
     }
 
-    /** The mail also lists the answers to which the outcome applies. */
-    void ended(Request request, String outcome) {
+    /**
+     * The mail also lists the answers to which the outcome applies.
+     *
+     * @param label the outcome in a given language
+     */
+    void ended(Request request, String outcome, Function<Locale, String> label) {
         if (!team.has(request.initiative(), request.requester())) {
             return;
         }
@@ -67,14 +75,16 @@ class RequesterNotifier {
                 Map.of("reference", request.reference(), "outcome", outcome, "path", request.path()),
                 request.initiative());
         String key = request.id().toString();
-        List<String> asked = RequestSummaryLines.of(answers.currentStart(key), answers.about(key));
+
         events.publishEvent(new ColleaguesAddressed(
                 RequestRecords.ENDED,
                 request.initiative(),
                 Set.of(request.requester()),
                 "",
-                outcome.isEmpty() ? request.reference() : request.reference() + " · " + outcome,
+                () -> outcome.isEmpty()
+                        ? request.reference()
+                        : request.reference() + " · " + label.apply(LocaleContextHolder.getLocale()),
                 request.path(),
-                String.join("; ", asked)));
+                () -> String.join("; ", RequestSummaryLines.of(answers.currentStart(key), answers.about(key)))));
     }
 }

@@ -2,33 +2,44 @@ package org.hito.request;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.council.item.Item;
+import org.hito.council.item.ItemSummarySource;
 import org.hito.council.round.RequestOfItem;
 import org.hito.workflow.task.AnswerDifference;
 import org.hito.workflow.task.AnswerDifferences;
+import org.hito.workflow.task.DoneStep;
 import org.hito.workflow.task.FormEntries;
 import org.hito.workflow.task.FormEntry;
 import org.hito.workflow.task.Reviews;
+import org.hito.workflow.task.StepAnswers;
 import org.springframework.stereotype.Component;
 
-/** Tells who wrote a request that was put to the council, and what has changed in it since. */
+/** Tells who wrote a request that was put to the council, what it asked for, and what has changed in it since. */
 @Component
-class SubmittedRequests implements RequestOfItem {
+class SubmittedRequests implements RequestOfItem, ItemSummarySource {
 
     private final RequestDocuments documents;
     private final FormEntries entries;
     private final Reviews reviews;
     private final AnswerDifferences differences;
+    private final StepAnswers answers;
 
-    SubmittedRequests(RequestDocuments documents, FormEntries entries, Reviews reviews, AnswerDifferences differences) {
+    SubmittedRequests(
+            RequestDocuments documents,
+            FormEntries entries,
+            Reviews reviews,
+            AnswerDifferences differences,
+            StepAnswers answers) {
         this.documents = documents;
         this.entries = entries;
         this.reviews = reviews;
         this.differences = differences;
+        this.answers = answers;
     }
 
     @Override
@@ -40,9 +51,7 @@ class SubmittedRequests implements RequestOfItem {
 
     @Override
     public List<AnswerDifference> changedSince(Item item) {
-        return requests(item)
-                .flatMap(it -> documents.of(it).stream())
-                .filter(it -> it.item().equals(item.id()))
+        return document(item).stream()
                 .flatMap(it -> changedSince(Objects.requireNonNull(item.initiative()), it).stream())
                 .map(AnswerDifference::withoutValues)
                 .toList();
@@ -51,6 +60,43 @@ class SubmittedRequests implements RequestOfItem {
     List<AnswerDifference> changedSince(UUID initiative, RequestDocument document) {
         List<FormEntry> all = entries.about(document.request().toString());
         return differences.of(initiative, reviews.changedSince(document.at(), all, form -> true));
+    }
+
+    @Override
+    public List<UUID> earlierItems(Item item) {
+        return requests(item)
+                .flatMap(it -> documents.of(it).stream())
+                .map(RequestDocument::item)
+                .takeWhile(it -> !it.equals(item.id()))
+                .toList();
+    }
+
+    @Override
+    public List<DoneStep> submittedSteps(Item item) {
+        return answers.own(submittedEntries(item));
+    }
+
+    @Override
+    public List<String> summary(Item item) {
+        List<FormEntry> submitted = submittedEntries(item);
+        return submitted.isEmpty()
+                ? List.of()
+                : RequestSummaryLines.of(answers.currentStart(submitted), answers.own(submitted));
+    }
+
+    /** The frozen document has the same answers, but only in the submitter's language. */
+    private List<FormEntry> submittedEntries(Item item) {
+        return document(item).stream()
+                .flatMap(document -> entries.withoutBallots(document.request().toString()).stream()
+                        .filter(it -> !it.at().isAfter(document.at())))
+                .toList();
+    }
+
+    private Optional<RequestDocument> document(Item item) {
+        return requests(item)
+                .flatMap(it -> documents.of(it).stream())
+                .filter(it -> it.item().equals(item.id()))
+                .findFirst();
     }
 
     private static Stream<UUID> requests(Item item) {

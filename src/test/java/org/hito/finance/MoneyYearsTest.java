@@ -170,6 +170,11 @@ class MoneyYearsTest {
         assertThat(money.get(lines).findValuesAsString("operations")).containsExactly("31", "7");
         assertThat(ofCouncil.findValuesAsString("operations")).containsExactly("30", "8");
         assertThat(ofCouncil.toString()).doesNotContain("Abogado");
+        assertThat(ofCouncil.path("mayWithhold").asBoolean()).isTrue();
+        for (String page : List.of("/initiatives/" + money.stage.initiative() + "/funding", "/reports")) {
+            assertThat(money.api.page(beans.getBean(CreationScene.class).chair(money.stage), page))
+                    .contains("un rubro puede faltar, mostrar 0");
+        }
     }
 
     private long deadlines(String pledge) {

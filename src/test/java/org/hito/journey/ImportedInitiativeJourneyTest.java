@@ -244,9 +244,9 @@ class ImportedInitiativeJourneyTest {
 
         assertThat(Answer.of(mvc, 200, get("/rounds/" + player.newestRound(id)).with(as.visitor("chair"))))
                 .containsSubsequence(
-                        "Observaciones de la decisión anterior",
                         "Cambios desde la presentación anterior",
-                        "Exportar a tres países nuevos");
+                        "Exportar a tres países nuevos",
+                        "Observaciones de la decisión anterior");
     }
 
     @Test

@@ -211,9 +211,9 @@ class ProjectJourneyTest extends InitiativeJourney {
 
         assertThat(page)
                 .containsSubsequence(
+                        "Cambios desde la presentación anterior",
                         "Observaciones de la decisión anterior",
-                        "Razones del consejo por escrito",
-                        "Cambios desde la presentación anterior");
+                        "Razones del consejo por escrito");
         vote(id, "APPROVE");
     }
 

@@ -1,5 +1,8 @@
 package org.hito.notification;
 
+import java.util.function.Supplier;
+import java.util.Map;
+import org.springframework.context.i18n.LocaleContextHolder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Set;
@@ -56,6 +59,30 @@ class TeamworkMailTest {
                 .satisfies(it -> assertThat(it.plain()).contains("/tasks/" + task));
     }
 
+    @Test
+    void aMailAboutARequestIsInTheRecipientsLanguage(@Autowired NotificationPreferences preferences) {
+        CreationScene.Stage stage = creation.registered();
+        UUID reader = stage.director();
+        jdbc.update("UPDATE person SET email = ? WHERE id = ?", NotificationScene.address(reader), reader);
+        creation.as(reader, () -> {
+            preferences.choose("en", Map.of());
+            return true;
+        });
+        Supplier<String> text = () -> "in-" + LocaleContextHolder.getLocale().getLanguage();
+
+        MailRenderer.withLocale(
+                NotificationPreference.SPANISH,
+                () -> creation.inTransaction(() -> {
+                    events.publishEvent(new ColleaguesAddressed(
+                            "request.ended", stage.initiative(), Set.of(reader), "", text, "/requests/1", text));
+                    return true;
+                }));
+        rounds.run();
+
+        assertThat(door.to(reader))
+                .anySatisfy(it -> assertThat(it.plain()).contains("ended: in-en", "requested: in-en"));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"todo.assigned", "todo.completed", "comment.mentioned"})
     void teamworkMailIsSentOnlyToTeamMembers(String event) {
@@ -65,8 +92,8 @@ class TeamworkMailTest {
         both.forEach(it -> jdbc.update("UPDATE person SET email = ? WHERE id = ?", NotificationScene.address(it), it));
 
         creation.inTransaction(() -> {
-            events.publishEvent(
-                    new ColleaguesAddressed(event, stage.initiative(), both, "Ana Ruiz", "Cotizar", "/todos/1", ""));
+            events.publishEvent(new ColleaguesAddressed(
+                    event, stage.initiative(), both, "Ana Ruiz", () -> "Cotizar", "/todos/1", () -> ""));
             return true;
         });
         rounds.run();

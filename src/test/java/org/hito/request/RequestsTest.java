@@ -11,12 +11,14 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.camunda.bpm.engine.impl.persistence.entity.SuspensionState;
 import org.hito.audit.Difference;
 import org.hito.audit.RecordCheck;
+import org.hito.council.item.ItemSummaries;
 import org.hito.council.round.Round;
 import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationScene.Stage;
@@ -32,6 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
@@ -113,6 +116,36 @@ class RequestsTest extends ReleaseTestBase {
         assertThat(read(professional, "/api/initiatives/" + stage.initiative() + "/history?limit=200")
                         .toString())
                 .contains("request.started", "request.revised", "request.ended", "Falta la agenda");
+    }
+
+    @Test
+    void aResubmittedRequestIsComparedAndSummarisedInTheReadersLanguage(@Autowired ItemSummaries summaries) {
+        Map<String, String> files = trip();
+        files.put(
+                MODEL,
+                files.get(MODEL)
+                        .replace(
+                                "Gateway_Council\" targetRef=\"EndEvent_Denied",
+                                "Gateway_Council\" targetRef=\"UserTask_CorrectTrip")
+                        .replaceAll("<bpmn:(incoming|outgoing)>.*?</bpmn:\\1>", ""));
+        activateUnchecked(files);
+        try {
+            start(201, professional, LARGE);
+            review(stage.director(), "APPROVE");
+            creation.council(stage, Vote.RETURN);
+            complete(professional, "ask-trip", Map.of("purpose", "Feria", "cost", LARGE / 2));
+            review(stage.director(), "APPROVE");
+            Round round = creation.openRound(stage);
+
+            assertThat(page(creation.chair(stage), "/rounds/" + round.id()))
+                    .contains("<del>40.000.000</del>", "ahora 20.000.000");
+            LocaleContextHolder.setLocale(Locale.ENGLISH);
+            assertThat(summaries.of(round.item()))
+                    .anyMatch(it -> it.contains("How much does it cost?") && it.contains("20,000,000"));
+        } finally {
+            LocaleContextHolder.resetLocaleContext();
+            activateUnchecked(trip());
+        }
     }
 
     @Test

@@ -13,7 +13,13 @@ import org.jspecify.annotations.Nullable;
  */
 public record Brief(List<Section> summary, List<Section> followUp, @Nullable List<Change> changes) {
 
-    public record Section(String title, List<Line> lines) {}
+    /** @param warning whether it is highlighted */
+    public record Section(String title, List<Line> lines, boolean warning) {
+
+        public Section(String title, List<Line> lines) {
+            this(title, lines, false);
+        }
+    }
 
     /** The label and the note may be empty. */
     public record Line(String label, String text, String note) {
@@ -28,7 +34,16 @@ public record Brief(List<Section> summary, List<Section> followUp, @Nullable Lis
     }
 
     /** {@code before} is empty for an addition, and {@code after} for a removal. */
-    public record Change(String field, String before, String after) {}
+    public record Change(String field, String before, String after) {
+
+        public List<WordDiff.Span> markedBefore() {
+            return WordDiff.removed(before, after);
+        }
+
+        public List<WordDiff.Span> markedAfter() {
+            return WordDiff.added(before, after);
+        }
+    }
 
     public boolean resubmitted() {
         return changes != null || !followUp.isEmpty();

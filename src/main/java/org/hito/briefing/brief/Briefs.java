@@ -26,6 +26,7 @@ import org.hito.dashboard.status.InitiativeHealth;
 import org.hito.finance.totals.FundingPeriod;
 import org.hito.finance.totals.FundingPeriods;
 import org.hito.workflow.task.AnswerDifference;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import tools.jackson.core.JacksonException;
 
@@ -47,6 +48,7 @@ public class Briefs {
     private final BriefTexts texts;
     private final OutdatedOpinions outdatedOpinions;
     private final FundingPeriods funding;
+    private final MatterComparison comparison;
 
     Briefs(
             List<SubmissionReader> readers,
@@ -56,7 +58,8 @@ public class Briefs {
             PreviousDecisionSections previousDecisionSections,
             BriefTexts texts,
             OutdatedOpinions outdatedOpinions,
-            FundingPeriods funding) {
+            FundingPeriods funding,
+            MatterComparison comparison) {
         this.readers = readers;
         this.rounds = rounds;
         this.health = health;
@@ -65,6 +68,7 @@ public class Briefs {
         this.texts = texts;
         this.outdatedOpinions = outdatedOpinions;
         this.funding = funding;
+        this.comparison = comparison;
     }
 
     /** The caller has checked that the user sees the item and is not recused from it. */
@@ -72,7 +76,8 @@ public class Briefs {
         Item item = rounds.item(itemId);
         UUID initiative = item.initiative();
         if (initiative == null) {
-            return new Brief(List.of(), filled(previousDecisionSections.of(item, null)), null);
+            Previous previous = comparison.previous(item);
+            return brief(item, List.of(changedFigures(previous)), previous);
         }
         Optional<Facts> facts = facts(item, initiative);
         Optional<Health> status =
@@ -83,8 +88,10 @@ public class Briefs {
                     .map(year -> fundsOfYear(initiative, year))
                     .orElseGet(() -> funds(it))));
         }
+        Previous previous = facts.isPresent() ? facts.get().previous() : comparison.previous(item);
         List<Section> summary = List.of(
                 section("brief.amounts", amounts),
+                changedFigures(previous),
                 new Section(texts.get("brief.gaps"), facts.map(Facts::gaps).orElse(List.of())),
                 new Section(
                         texts.get("brief.outdated"),
@@ -95,7 +102,28 @@ public class Briefs {
                         facts.map(it -> opinion(initiative, it, item.submittedAt()))
                                 .orElse(List.of())),
                 section("brief.status", status.map(this::status).orElse(List.of())));
-        Previous previous = facts.map(Facts::previous).orElse(null);
+        return brief(item, summary, previous);
+    }
+
+    /** All of them, because any one may decide the vote. */
+    private Section changedFigures(@Nullable Previous previous) {
+        List<Line> lines = Stream.ofNullable(previous)
+                .flatMap(it -> it.figures().stream())
+                .map(it -> Line.of(
+                        it.field(),
+                        texts.get(
+                                "brief.figures.change",
+                                figure(it.before(), "brief.added"),
+                                figure(it.after(), "brief.removed"))))
+                .toList();
+        return new Section(texts.get("brief.figures"), lines, true);
+    }
+
+    private String figure(String lines, String keyIfEmpty) {
+        return lines.isEmpty() ? texts.get(keyIfEmpty) : lines.replace("\n", ", ");
+    }
+
+    private Brief brief(Item item, List<Section> summary, @Nullable Previous previous) {
         return new Brief(
                 filled(summary),
                 filled(previousDecisionSections.of(item, previous)),

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.hito.briefing.brief.Brief.Change;
+import org.hito.council.item.FrozenText;
 import org.hito.form.FormValue;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 final class LabelledValues {
 
     private final Map<String, List<String>> values = new LinkedHashMap<>();
+
+    /** The numeric answers and the amounts of money among the values, under the same labels. */
+    private final Map<String, List<String>> figures = new LinkedHashMap<>();
 
     void add(String label, @Nullable String value) {
         add(label, Stream.ofNullable(value).toList());
@@ -31,7 +35,7 @@ final class LabelledValues {
             switch (answer.kind()) {
                 case SECTION -> addAnswers(label, answer.inside());
                 case TABLE -> answer.rows().forEach(row -> addCells(label, row));
-                default -> add(label, answer.line());
+                default -> add(label, List.of(answer.line()), figures(answer));
             }
         }
     }
@@ -41,29 +45,51 @@ final class LabelledValues {
         if (!cells.isEmpty()) {
             add(
                     join(table, cells.get(0).line()),
-                    cells.stream().map(it -> it.label() + ": " + it.line()).toList());
+                    cells.stream().map(it -> it.label() + ": " + it.line()).toList(),
+                    cells.stream().flatMap(cell -> figures(cell).map(it -> it + " (" + cell.label() + ")")));
         }
     }
 
-    private void add(String label, List<String> parts) {
+    /** The currency that is chosen beside an amount is part of that amount. */
+    private static Stream<String> figures(FormValue answer) {
+        String text = answer.line();
+        return answer.kind() == FormValue.Kind.NUMBER || answer.path().endsWith("currency")
+                ? Stream.of(text)
+                : FrozenText.amounts(text).stream();
+    }
+
+    void add(String label, List<String> parts) {
+        add(label, parts, parts.stream().flatMap(it -> FrozenText.amounts(it).stream()));
+    }
+
+    private void add(String label, List<String> parts, Stream<String> numbers) {
         String unique = label;
         for (int repeat = 2; values.containsKey(unique); repeat++) {
             unique = label + " (" + repeat + ")";
         }
         values.put(unique, parts.stream().filter(it -> !it.isBlank()).toList());
+        figures.put(unique, numbers.toList());
     }
 
     List<Change> changesSince(LabelledValues earlier) {
-        return Stream.concat(values.keySet().stream(), earlier.values.keySet().stream())
+        return changes(earlier.values, values);
+    }
+
+    List<Change> figuresChangedSince(LabelledValues earlier) {
+        return changes(earlier.figures, figures);
+    }
+
+    private static List<Change> changes(Map<String, List<String>> before, Map<String, List<String>> after) {
+        return Stream.concat(after.keySet().stream(), before.keySet().stream())
                 .distinct()
-                .map(label -> new Change(label, earlier.missingFrom(this, label), missingFrom(earlier, label)))
+                .map(label -> new Change(label, onlyIn(before, after, label), onlyIn(after, before, label)))
                 .filter(it -> !it.before().equals(it.after()))
                 .toList();
     }
 
-    private String missingFrom(LabelledValues other, String label) {
-        List<String> parts = new ArrayList<>(values.getOrDefault(label, List.of()));
-        other.values.getOrDefault(label, List.of()).forEach(parts::remove);
+    private static String onlyIn(Map<String, List<String>> one, Map<String, List<String>> other, String label) {
+        List<String> parts = new ArrayList<>(one.getOrDefault(label, List.of()));
+        other.getOrDefault(label, List.of()).forEach(parts::remove);
         return String.join("\n", parts);
     }
 

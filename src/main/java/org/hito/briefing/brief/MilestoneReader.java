@@ -165,9 +165,10 @@ class MilestoneReader implements SubmissionReader {
         Map<String, Optional<FormDocument>> files = new HashMap<>();
         FormDocuments names = id -> files.computeIfAbsent(id, it -> file(earlier.initiative(), it));
         JsonNode answers = data(after, ANSWERS_FORM).path("remarks");
-        return new Previous(
+        return Previous.of(
                 earlier.item(),
-                changedSteps(after, before, names).changesSince(changedSteps(before, after, names)),
+                changedSteps(before, after, names),
+                changedSteps(after, before, names),
                 current.path("remarks")
                         .valueStream()
                         .map(it -> answered(it, answers))

@@ -72,8 +72,7 @@ class ProjectReader implements SubmissionReader {
                 .filter(it -> it.item() != null && it.gate() == sheet.gate() && it.number() < sheet.number())
                 .filter(it -> rounds.isDecided(Objects.requireNonNull(it.item())))
                 .max(Comparator.comparingInt(ProjectSheet::number))
-                .map(it -> new Previous(
-                        Objects.requireNonNull(it.item()), values(sheet).changesSince(values(it)), List.of()))
+                .map(it -> Previous.of(Objects.requireNonNull(it.item()), values(it), values(sheet), List.of()))
                 .orElse(null);
     }
 

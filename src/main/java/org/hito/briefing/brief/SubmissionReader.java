@@ -47,7 +47,12 @@ interface SubmissionReader {
     }
 
     /** @param answers the council's remarks with the team's answers; empty if the process collects no answers */
-    record Previous(UUID item, List<Change> changes, List<Line> answers) {}
+    record Previous(UUID item, List<Change> changes, List<Change> figures, List<Line> answers) {
+
+        static Previous of(UUID item, LabelledValues before, LabelledValues after, List<Line> answers) {
+            return new Previous(item, after.changesSince(before), after.figuresChangedSince(before), answers);
+        }
+    }
 
     ItemKind kind();
 

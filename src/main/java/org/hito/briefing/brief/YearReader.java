@@ -77,13 +77,10 @@ class YearReader implements SubmissionReader {
                 .filter(it -> it.item() != null && it.number() < document.number())
                 .filter(it -> decisions.isDecided(Objects.requireNonNull(it.item())))
                 .max(Comparator.comparingInt(YearDocument::number))
-                .map(it -> new Previous(
-                        Objects.requireNonNull(it.item()), values(year).changesSince(values(view(it))), List.of()))
+                .map(it -> Previous.of(Objects.requireNonNull(it.item()), values(view(it)), values(year), List.of()))
                 .filter(it -> rounds.mayReadDocuments(it.item()))
                 .orElse(null);
-        List<Line> cost = year.actions().stream()
-                .flatMap(it -> Stream.ofNullable(it.money()))
-                .reduce(BigDecimal::add)
+        List<Line> cost = cost(year)
                 .map(it -> List.of(Line.of(texts.get("brief.plan-cost"), texts.pesos(it))))
                 .orElse(List.of());
         return new Facts(
@@ -93,6 +90,12 @@ class YearReader implements SubmissionReader {
                 risks(year, document.kind()),
                 request -> sameKind.stream().anyMatch(it -> request.id().equals(it.request())),
                 previous);
+    }
+
+    private static Optional<BigDecimal> cost(YearView year) {
+        return year.actions().stream()
+                .flatMap(it -> Stream.ofNullable(it.money()))
+                .reduce(BigDecimal::add);
     }
 
     private List<Line> risks(YearView year, YearDocument.Kind kind) {
@@ -110,6 +113,7 @@ class YearReader implements SubmissionReader {
         LabelledValues values = new LabelledValues();
         values.add(texts.get("project.objective"), year.goal());
         values.add(texts.get("operation.summary"), year.summary());
+        values.add(texts.get("brief.plan-cost"), texts.pesos(cost(year).orElse(null)));
         year.actions()
                 .forEach(it -> values.addRow(
                         texts.get("operation.action"),

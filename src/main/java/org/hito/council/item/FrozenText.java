@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +16,15 @@ public final class FrozenText {
 
     public static final String BULLET = "• ";
 
+    private static final Pattern AMOUNT =
+            Pattern.compile("(?<![\\d.,])-?\\d[\\d.,]*+\\h(?:COP|USD|EUR|pesos|millones|million)\\b");
+
     private FrozenText() {}
+
+    /** The amounts of money that a text mentions, such as "92.000.000 COP". */
+    public static List<String> amounts(String text) {
+        return AMOUNT.matcher(text).results().map(MatchResult::group).toList();
+    }
 
     /** The list entries that come first in a text, without their bullets. */
     public static List<String> firstList(@Nullable String text) {

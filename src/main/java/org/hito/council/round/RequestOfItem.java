@@ -7,6 +7,7 @@ import org.hito.council.item.Item;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.AnswerDifference;
+import org.hito.workflow.task.DoneStep;
 
 /** What the council needs to know about a request that it votes on. Implemented by the module that owns requests. */
 public interface RequestOfItem {
@@ -22,4 +23,10 @@ public interface RequestOfItem {
 
     /** The questions whose answers have changed since the council received them, without their values. Empty for any other matter. */
     List<AnswerDifference> changedSince(Item item);
+
+    /** The matters with which the same request was submitted before, oldest first. */
+    List<UUID> earlierItems(Item item);
+
+    /** The request's steps as they were submitted with this matter, in the current language. */
+    List<DoneStep> submittedSteps(Item item);
 }

@@ -15,6 +15,7 @@ import org.hito.council.round.Recallable;
 import org.hito.council.round.RecalledRounds;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundAccess;
+import org.hito.council.round.RoundRecalled;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.NotAllowed;
@@ -22,6 +23,7 @@ import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.hito.workflow.task.InAppNotifications;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.context.ApplicationEventPublisher;
 
 /**
  * The command with which a submitter takes back a submission to a council, such as a milestone, before anyone has voted
@@ -49,6 +51,7 @@ public class RecallSubmission
     private final Initiatives initiatives;
     private final InAppNotifications inAppNotifications;
     private final CurrentUser currentUser;
+    private final ApplicationEventPublisher events;
 
     RecallSubmission(
             RoundAccess access,
@@ -57,7 +60,8 @@ public class RecallSubmission
             ObsoleteAgendaItemRemover points,
             Initiatives initiatives,
             InAppNotifications inAppNotifications,
-            CurrentUser currentUser) {
+            CurrentUser currentUser,
+            ApplicationEventPublisher events) {
         this.access = access;
         this.rounds = rounds;
         this.kinds = kinds;
@@ -65,6 +69,7 @@ public class RecallSubmission
         this.initiatives = initiatives;
         this.inAppNotifications = inAppNotifications;
         this.currentUser = currentUser;
+        this.events = events;
     }
 
     /** Whether the round's page shows the button. */
@@ -102,6 +107,7 @@ public class RecallSubmission
         Item item = round.item();
         rounds.recall(round, kind(item).orElseThrow(), grounds);
         points.removeWithdrawn(item.id());
+        events.publishEvent(new RoundRecalled(round.id(), item.id()));
         inAppNotifications.put(
                 Stream.of("chair", "member", "substitute")
                         .map(role -> InAppNotifications.key(role, item.body()))

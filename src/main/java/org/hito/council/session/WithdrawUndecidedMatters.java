@@ -7,7 +7,9 @@ import org.hito.council.round.InitiativeRoundUpdater;
 import org.hito.council.round.RecalledRounds;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
+import org.hito.council.round.RoundRecalled;
 import org.hito.council.round.RoundStatus;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -21,18 +23,21 @@ public class WithdrawUndecidedMatters {
     private final ObsoleteAgendaItemRemover agendas;
     private final InitiativeRoundUpdater updater;
     private final PointStatusListener points;
+    private final ApplicationEventPublisher events;
 
     WithdrawUndecidedMatters(
             RoundList rounds,
             RecalledRounds recalled,
             ObsoleteAgendaItemRemover agendas,
             InitiativeRoundUpdater updater,
-            PointStatusListener points) {
+            PointStatusListener points,
+            ApplicationEventPublisher events) {
         this.rounds = rounds;
         this.recalled = recalled;
         this.agendas = agendas;
         this.updater = updater;
         this.points = points;
+        this.events = events;
     }
 
     public boolean isVoteOpen(Collection<UUID> items) {
@@ -54,7 +59,7 @@ public class WithdrawUndecidedMatters {
     @Transactional(propagation = Propagation.MANDATORY)
     public boolean withdraw(UUID item, String grounds) {
         if (updater.canBeTakenBack(item)) {
-            updater.takeBack(item, grounds);
+            takeBack(item, grounds);
             return true;
         }
         boolean waits = rounds.last(item)
@@ -76,11 +81,16 @@ public class WithdrawUndecidedMatters {
         }
         agendas.lock(item);
         if (isVoteOpen(List.of(item))) {
-            updater.takeBack(item, grounds);
+            takeBack(item, grounds);
             points.withdrawn(item);
         } else {
             recalled.withdrawIfAdjourned(item);
         }
         agendas.removeWithdrawn(item);
+    }
+
+    private void takeBack(UUID item, String grounds) {
+        updater.takeBack(item, grounds);
+        rounds.last(item).ifPresent(it -> events.publishEvent(new RoundRecalled(it.id(), item)));
     }
 }

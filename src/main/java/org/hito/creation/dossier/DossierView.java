@@ -73,6 +73,10 @@ public record DossierView(
             List<AnswerDifference> changedSince,
             @Nullable String task) {
 
+        public List<String> summary() {
+            return StepSummary.of(values);
+        }
+
         Section correctable() {
             return new Section(
                     form,

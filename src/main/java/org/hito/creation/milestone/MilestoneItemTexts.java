@@ -137,7 +137,7 @@ class MilestoneItemTexts implements TitleTemplates {
         return String.join("\n", lines);
     }
 
-    private static JsonNode entry(JsonNode dossier, String form) {
+    static JsonNode entry(JsonNode dossier, String form) {
         return dossier.path("entries")
                 .valueStream()
                 .filter(it -> it.path("form").asString("").equals(form))

@@ -99,6 +99,11 @@ public class AchievementRows {
         return headlines(numbers).isEmpty() ? text.get("report.achievements.none") : "";
     }
 
+    /** For the table, whose empty cells could otherwise be read as no sales. */
+    String withheldNote(ReportAchievements achievements) {
+        return achievements.total().salesWithheld() ? note(achievements.total()) : "";
+    }
+
     /** Empty if the table would only repeat the headline numbers. */
     public Optional<ReportTable> table(ReportAchievements achievements) {
         if (achievements.initiatives().size() < 2
@@ -106,7 +111,10 @@ public class AchievementRows {
             return Optional.empty();
         }
         return Optional.of(text.tableWithHeadings(
-                        text.get("report.achievements.each"), headings(achievements), rows(achievements), "")
+                        text.get("report.achievements.each"),
+                        headings(achievements),
+                        rows(achievements),
+                        withheldNote(achievements))
                 .withTotal());
     }
 

@@ -165,6 +165,12 @@ class ReportPdfChapters {
                         funding.cash(report.period().year(), chapter.funds().cash()));
             case MONEY ->
                 Stream.of(funding.totals(title, section, chapter.line().money()));
+            case BUDGET_LINES ->
+                Stream.of(text.table(
+                        title,
+                        section.columns(),
+                        content.of(section, chapter),
+                        content.budgetLinesNote(List.of(chapter))));
             case PLAN ->
                 Stream.concat(
                         Stream.of(

@@ -112,6 +112,14 @@ class ReportRows {
                 it.name(), it.firstDue(), it.due(), it.grounds() == null ? text.get("moved.no-grounds") : it.grounds());
     }
 
+    /** Empty if no expense can have been withheld from the budget lines of these chapters. */
+    String budgetLinesNote(List<ReportChapter> chapters) {
+        return chapters.stream()
+                        .anyMatch(it -> BudgetLineTotal.mayWithhold(it.funds().budgetLines()))
+                ? text.get("funding.budget-lines.withheld")
+                : BLANK;
+    }
+
     private List<Object> budgetLine(BudgetLineTotal line) {
         return row(
                 line.budgetLine() == null ? text.get("funding.budget-lines.none") : line.budgetLine(),

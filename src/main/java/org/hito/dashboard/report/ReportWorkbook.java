@@ -98,7 +98,11 @@ public class ReportWorkbook {
     }
 
     private void achievementSheets(Workbook workbook, ReportAchievements all) {
-        sheetWithHeadings(workbook, "report.achievements", achievements.headings(all), achievements.rows(all));
+        sheetWithHeadings(
+                workbook,
+                "report.achievements",
+                achievements.headings(all),
+                withNote(achievements.rows(all), achievements.withheldNote(all)));
         sheet(
                 workbook,
                 "report.period.label",
@@ -137,7 +141,13 @@ public class ReportWorkbook {
                 workbook,
                 section.titleKey(),
                 append(columns(section), "funding.year"),
-                ReportRows.rows(rows(section, chapters), it -> append(it, year)));
+                withNote(
+                        ReportRows.rows(rows(section, chapters), it -> append(it, year)),
+                        section == ReportSection.BUDGET_LINES ? content.budgetLinesNote(chapters) : ""));
+    }
+
+    private static List<List<Object>> withNote(List<List<Object>> rows, String note) {
+        return note.isEmpty() ? rows : append(rows, ReportRows.row(note));
     }
 
     private void totalsSheet(

@@ -55,6 +55,11 @@ public record BudgetLineTotal(
         return sum(lines.stream());
     }
 
+    /** Whether a table of these lines must say that expenses may be withheld. It uses only what the reader sees, so it reveals nothing. */
+    public static boolean mayWithhold(List<BudgetLineTotal> lines) {
+        return lines.stream().anyMatch(it -> it.budgetLine == null);
+    }
+
     /** Adds up the lines that differ only in case, accents or spacing. The largest comes first. */
     public static List<BudgetLineTotal> sum(Stream<BudgetLineTotal> all) {
         Map<List<String>, BudgetLineTotal> lines = new HashMap<>();

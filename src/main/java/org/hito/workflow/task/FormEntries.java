@@ -96,7 +96,7 @@ public class FormEntries implements FormAnswerSource {
     }
 
     /** Like {@link #about}, without the ballots and opinions of council members. */
-    List<FormEntry> withoutBallots(String businessKey) {
+    public List<FormEntry> withoutBallots(String businessKey) {
         return jdbc.sql(
                         """
                         SELECT e.* FROM inbox_entry e LEFT JOIN inbox_task t ON t.id = e.task

@@ -99,7 +99,11 @@ public class StepAnswers {
 
     /** The first form of a record, with the changes that later forms have made to its answers. */
     public DoneStep currentStart(String businessKey) {
-        List<FormEntry> all = entries.about(businessKey);
+        return currentStart(entries.about(businessKey));
+    }
+
+    /** The same, from these entries of the record. */
+    public DoneStep currentStart(List<FormEntry> all) {
         List<FormEntry> versions = FormEntry.versions(all).get(0);
         FormEntry start = versions.get(versions.size() - 1);
         return of(List.of(start.with(reviews.history(all).current(start.form()).orElse(start.data()))), all)

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
@@ -88,6 +89,11 @@ public class Colleagues {
 
     /** Notifies those of the people who belong to the team, except the current user. */
     public void send(String event, UUID initiative, Collection<UUID> to, String title, String path) {
+        send(event, initiative, to, () -> title, path);
+    }
+
+    /** The same, for a title that depends on the current language. */
+    public void send(String event, UUID initiative, Collection<UUID> to, Supplier<String> title, String path) {
         UUID sender = currentUser.get().person();
         String senderName = Optional.ofNullable(sender)
                 .flatMap(people::find)
@@ -109,12 +115,12 @@ public class Colleagues {
                         "sender",
                         senderName,
                         "title",
-                        title,
+                        title.get(),
                         "name",
                         initiatives.get(initiative).name(),
                         "path",
                         path),
                 initiative);
-        events.publishEvent(new ColleaguesAddressed(event, initiative, recipients, senderName, title, path, ""));
+        events.publishEvent(new ColleaguesAddressed(event, initiative, recipients, senderName, title, path, () -> ""));
     }
 }

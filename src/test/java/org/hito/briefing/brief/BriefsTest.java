@@ -3,10 +3,17 @@ package org.hito.briefing.brief;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 
+import java.util.List;
+import java.util.function.Consumer;
+import org.hito.council.item.ItemKind;
+import org.hito.council.item.Question;
+import org.hito.council.round.PutToVote;
 import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationScene;
+import org.hito.initiative.Initiatives;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
+import org.hito.testing.Community;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -44,10 +51,11 @@ class BriefsTest {
         assertThat(Answer.of(
                         mvc, 200, get("/rounds/" + scene.openRound(stage).id()).with(as.visitor(scene.chair(stage)))))
                 .containsSubsequence(
+                        "con <del>diez</del> empresas",
+                        "<ins>&lt;b&gt;doce",
                         "Observaciones de la decisión anterior",
                         "Respuesta: ",
-                        "con diez empresas",
-                        "&lt;b&gt;doce",
+                        "Solicitud al consejo",
                         "id=\"ballot\"");
     }
 
@@ -62,6 +70,52 @@ class BriefsTest {
                 .contains(
                         "No hay entidades públicas entre los participantes.",
                         "No hay instituciones académicas entre los participantes.");
+    }
+
+    @Test
+    void aSubmittedDossierIsFoldedExceptForPrinting() {
+        CreationScene.Stage stage = scene.registered();
+        scene.workUntilNothingWaits(stage);
+        String dossier = "/initiatives/" + stage.initiative() + "/dossier";
+
+        assertThat(Answer.of(mvc, 200, get(dossier).with(as.visitor(scene.chair(stage)))))
+                .containsSubsequence(
+                        "<p class=\"small\">", "<details class=\"act\">", "Respuestas completas", "hf-values");
+        assertThat(Answer.of(mvc, 200, get(dossier + "/print").with(as.visitor(scene.chair(stage)))))
+                .contains("hf-values")
+                .doesNotContain("<details class=\"act\">");
+    }
+
+    @Test
+    void aReturnedMotionIsComparedWithItsNextVersionButAnApprovedOneIsNot(
+            @Autowired PutToVote putToVote, @Autowired Community community, @Autowired Initiatives initiatives) {
+        CreationScene.Stage stage = scene.registered();
+        Consumer<String> propose = text -> scene.as(
+                stage.director(),
+                () -> community.inTransaction(() -> putToVote.execute(new Question(
+                        initiatives.get(stage.initiative()).body(),
+                        ItemKind.STRATEGIC,
+                        stage.initiative(),
+                        null,
+                        1,
+                        "Feria",
+                        text,
+                        List.of(),
+                        List.of(),
+                        stage.director()))));
+        propose.accept("Cuesta 92.000.000 COP.");
+        scene.council(stage, Vote.RETURN);
+        propose.accept("Cuesta 46.000.000 COP.");
+
+        assertThat(brief(stage).summary())
+                .filteredOn(Brief.Section::warning)
+                .flatExtracting(Brief.Section::lines)
+                .extracting(Brief.Line::text)
+                .containsExactly("antes 92.000.000 COP; ahora 46.000.000 COP");
+
+        scene.council(stage, Vote.APPROVE);
+        propose.accept("Cuesta 1.000 COP.");
+        assertThat(brief(stage).resubmitted()).isFalse();
     }
 
     private void submit(CreationScene.Stage stage, String request) {

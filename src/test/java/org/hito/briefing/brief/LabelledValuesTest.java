@@ -31,4 +31,15 @@ class LabelledValuesTest {
 
         assertThat(after.changesSince(before)).containsExactly(new Change("Pledges › Chamber (2)", "Chamber\n10", ""));
     }
+
+    @Test
+    void flagsAChangedAmountButNotARewordingAroundOne() {
+        before.addRow("Pledges", "Chamber", "92.000.000 COP", "Signed");
+        after.addRow("Pledges", "Chamber", "46.000.000 COP", "Offered");
+        before.add("Summary", "It costs 5.000 pesos.");
+        after.add("Summary", "It needs 5.000 pesos.");
+
+        assertThat(after.figuresChangedSince(before))
+                .containsExactly(new Change("Pledges › Chamber", "92.000.000 COP", "46.000.000 COP"));
+    }
 }

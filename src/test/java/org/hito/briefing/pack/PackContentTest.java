@@ -85,9 +85,9 @@ class PackContentTest {
     void aResubmissionShowsTheAnswersAndTheChanges() {
         assertThat(print(ItemKind.MILESTONE, 2).get(0).text())
                 .containsSubsequence(
+                        "Cambios desde la presentación anterior",
                         "Observaciones de la decisión anterior",
-                        "Respuesta:",
-                        "Cambios desde la presentación anterior");
+                        "Respuesta:");
     }
 
     private record Printed(int pages, String text) {}

@@ -71,6 +71,19 @@ class SessionPageTest {
     }
 
     @Test
+    void closingNamesEachUntreatedPointAndWhatHappensToIt() throws Exception {
+        Before council = scene.council(3);
+        UUID secretary = scene.secretary(council);
+        String session = client.convened(secretary, council.body());
+        client.ok(secretary, post(session + "/attendance"), client.attendance(3, "0", "1", "2"));
+        String sentence = "«" + scene.last(council).item().title() + "» pasa a votación por escrito.";
+
+        assertThat(answer(200, secretary, get("/sessions/" + client.id(session)))
+                        .getContentAsString())
+                .contains("modificar. " + sentence, "<li>" + sentence);
+    }
+
+    @Test
     void theConveningFormShowsAllErrorsAtOnceAndAcceptsTwelveHourTimes() throws Exception {
         clock.moveTo(Instant.parse("2027-05-03T15:00:00Z"));
         Before council = scene.council(3);

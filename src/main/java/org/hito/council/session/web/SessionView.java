@@ -293,17 +293,6 @@ public record SessionView(
         return status == SessionStatus.OPEN && now() != null && may("attendance") && !may("close");
     }
 
-    /** The message key suffix that explains what closing does with the remaining items: text, next or waiting. */
-    public String closing() {
-        List<PointView> left = agenda.stream()
-                .filter(it -> it.status() == AgendaStatus.WAITING && !it.last())
-                .toList();
-        if (left.isEmpty()) {
-            return "text";
-        }
-        return left.stream().allMatch(PointView::onlyInSession) ? "next" : "waiting";
-    }
-
     /** The point that is open now, or null. */
     public @Nullable PointView now() {
         return agenda.stream().filter(PointView::open).findFirst().orElse(null);

@@ -81,12 +81,14 @@ class FundingApi {
                 it.totals().stream().collect(Collectors.toMap(CurrencyTotals::currency, CurrencyTotals::overdue)));
     }
 
-    record BudgetLines(List<BudgetLineTotal> items) {}
+    /** @param mayWithhold whether the item without a budget line may include single expenses of other lines, for a reader who may not see those */
+    record BudgetLines(List<BudgetLineTotal> items, boolean mayWithhold) {}
 
     @GetMapping("/api/initiatives/{id}/funding/budget-lines")
     @Operation(summary = "Sum the expenses of an initiative by budget line, in one year or in all")
     BudgetLines budgetLines(@PathVariable String id, @RequestParam(required = false) @Nullable Integer year) {
-        return new BudgetLines(
-                periods.of(access.visible(Ids.ofInitiative(id)).id(), year).budgetLines());
+        List<BudgetLineTotal> lines =
+                periods.of(access.visible(Ids.ofInitiative(id)).id(), year).budgetLines();
+        return new BudgetLines(lines, BudgetLineTotal.mayWithhold(lines));
     }
 }

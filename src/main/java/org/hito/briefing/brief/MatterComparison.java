@@ -1,0 +1,68 @@
+package org.hito.briefing.brief;
+
+import java.util.List;
+import org.hito.briefing.brief.SubmissionReader.Previous;
+import org.hito.council.item.FrozenText;
+import org.hito.council.item.Item;
+import org.hito.council.item.ItemTitles;
+import org.hito.council.round.EarlierSubmissions;
+import org.hito.council.round.RequestOfItem;
+import org.hito.council.round.Round;
+import org.hito.council.round.RoundAccess;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/**
+ * Compares a matter that has no {@link SubmissionReader} with its previous submission: a request by its answers, and any other by
+ * its text and documents.
+ */
+@Component
+class MatterComparison {
+
+    private final EarlierSubmissions earlierSubmissions;
+    private final RoundAccess access;
+    private final RequestOfItem requests;
+    private final ItemTitles titles;
+    private final BriefTexts texts;
+
+    MatterComparison(
+            EarlierSubmissions earlierSubmissions,
+            RoundAccess access,
+            RequestOfItem requests,
+            ItemTitles titles,
+            BriefTexts texts) {
+        this.earlierSubmissions = earlierSubmissions;
+        this.access = access;
+        this.requests = requests;
+        this.titles = titles;
+        this.texts = texts;
+    }
+
+    /** Null for a first submission, and if the user may not read the previous one. */
+    @Nullable
+    Previous previous(Item item) {
+        return earlierSubmissions
+                .lastDecided(item)
+                .filter(access::sees)
+                .map(Round::item)
+                .filter(it -> access.mayReadDocuments(it.id()))
+                .map(it -> Previous.of(it.id(), values(it), values(item), List.of()))
+                .orElse(null);
+    }
+
+    private LabelledValues values(Item item) {
+        LabelledValues values = new LabelledValues();
+        if (item.aboutRequest()) {
+            requests.submittedSteps(item).forEach(it -> values.addAnswers(it.title(), it.values()));
+        } else {
+            values.add(texts.get("council.round.asked"), titles.sayAll(FrozenText.lines(item.text())));
+            values.add(texts.get("council.choice.title"), item.options());
+            values.add(
+                    texts.get("pack.documents"),
+                    item.papers().stream()
+                            .map(it -> "%s (%.8s)".formatted(titles.say(it.name()), it.sha256()))
+                            .toList());
+        }
+        return values;
+    }
+}
