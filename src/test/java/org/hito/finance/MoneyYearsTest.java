@@ -1,12 +1,15 @@
 package org.hito.finance;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.creation.phase.CreationScene;
+import org.hito.journey.DownloadedText;
+import org.hito.testing.Answer;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -156,7 +159,7 @@ class MoneyYearsTest {
     }
 
     @Test
-    void theCouncilGetsNoBudgetLineThatShowsASingleExpense() {
+    void theCouncilGetsNoBudgetLineThatShowsASingleExpense() throws Exception {
         String pledge = money.pledge(100);
         money.receive(pledge, 100);
         money.spend(pledge, 10, "budgetLine", "Nómina");
@@ -174,6 +177,16 @@ class MoneyYearsTest {
         for (String page : List.of("/initiatives/" + money.stage.initiative() + "/funding", "/reports")) {
             assertThat(money.api.page(beans.getBean(CreationScene.class).chair(money.stage), page))
                     .contains("un rubro puede faltar, mostrar 0");
+        }
+        for (String file : List.of("/cockpit/report", "/cockpit/report?format=xlsx")) {
+            byte[] content = Answer.bytes(
+                    money.api.mvc(),
+                    200,
+                    get(file)
+                            .with(money.api
+                                    .as()
+                                    .visitor(beans.getBean(CreationScene.class).chair(money.stage))));
+            assertThat(DownloadedText.of(content)).contains("Para quien no puede leer gastos");
         }
     }
 

@@ -10,7 +10,6 @@ import org.hito.council.item.Question;
 import org.hito.council.round.PutToVote;
 import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationScene;
-import org.hito.initiative.Initiatives;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.Community;
@@ -18,6 +17,7 @@ import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
+import tools.jackson.databind.node.ObjectNode;
 
 @HitoTest
 class BriefsTest {
@@ -88,12 +88,12 @@ class BriefsTest {
 
     @Test
     void aReturnedMotionIsComparedWithItsNextVersionButAnApprovedOneIsNot(
-            @Autowired PutToVote putToVote, @Autowired Community community, @Autowired Initiatives initiatives) {
+            @Autowired PutToVote putToVote, @Autowired Community community) {
         CreationScene.Stage stage = scene.registered();
         Consumer<String> propose = text -> scene.as(
                 stage.director(),
                 () -> community.inTransaction(() -> putToVote.execute(new Question(
-                        initiatives.get(stage.initiative()).body(),
+                        scene.initiative(stage).body(),
                         ItemKind.STRATEGIC,
                         stage.initiative(),
                         null,
@@ -116,6 +116,32 @@ class BriefsTest {
         scene.council(stage, Vote.APPROVE);
         propose.accept("Cuesta 1.000 COP.");
         assertThat(brief(stage).resubmitted()).isFalse();
+    }
+
+    @Test
+    void aHalvedPledgeIsFlagged() {
+        CreationScene.Stage stage = scene.registered();
+        for (int phase = 1; phase < 3; phase++) {
+            scene.workUntilNothingWaits(stage);
+            scene.council(stage, Vote.APPROVE);
+        }
+        scene.workUntil(stage, "secure-resources");
+        pledge(stage, "secure-resources", 92_000_000);
+        scene.council(stage, Vote.RETURN);
+        scene.workOn(stage, "answer-remarks", data -> data.putArray("reopen").add("secure-resources"));
+        pledge(stage, scene.waiting(stage).get(0), 46_000_000);
+
+        String page = Answer.of(
+                mvc, 200, get("/rounds/" + scene.openRound(stage).id()).with(as.visitor(scene.chair(stage))));
+
+        assertThat(page)
+                .containsSubsequence(
+                        "<del>92.000.000</del>", "brief is-warning", "antes 92.000.000", "ahora 46.000.000");
+    }
+
+    private void pledge(CreationScene.Stage stage, String step, int amount) {
+        scene.workOn(stage, step, data -> ((ObjectNode) data.path("cash").get(0)).put("amount", amount));
+        scene.workUntilNothingWaits(stage);
     }
 
     private void submit(CreationScene.Stage stage, String request) {
