@@ -1,5 +1,7 @@
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,6 +52,8 @@ class Verify {
     static final Map<String, String> ERASED = new TreeMap<>();
     /** Place -> the records that must match that entry. */
     static final Map<String, List<Map<String, String>>> RECORDS = new TreeMap<>();
+    /** "id,day,amount" of each expense in the entries, unless a later one annuls it. Older entries have an empty id. */
+    static final List<String> EXPENSES = new ArrayList<>();
 
     public static void main(String[] known) throws Exception {
         try {
@@ -57,6 +61,7 @@ class Verify {
             Map<String, Set<String>> arguments = new LinkedHashMap<>();
             for (String one : known) arguments.put(one, knownHashes(one));
             long entries = entries();
+            if (HASHES.containsKey("sample.json")) redraw();
             Set<String> all = new TreeSet<>(HASHES.keySet());
             for (String name : all) {
                 if (!name.matches("[0-9]+/files.txt")) continue;
@@ -66,6 +71,8 @@ class Verify {
                 entries += entries();
             }
             System.out.println("Todo coincide / Everything fits: " + all.size() + " archivos/files, " + entries + " asientos/entries");
+            if (all.contains("sample.json")) System.out.println("El sorteo coincide. No se prueba que la lista de candidatos sea completa"
+                    + " / The draw fits. This does not prove that the list of candidates is complete");
             System.out.println("Compare con lo que conoce de otra parte / Compare with what you know from elsewhere:");
             for (String hash : included) System.out.println("  punto de control/checkpoint " + hash);
             for (String key : KEYS.keySet()) System.out.println("  clave/key " + key);
@@ -201,6 +208,7 @@ class Verify {
                     if (SIGNED.containsKey(place)) COMPARED.add(place);
                     must(SIGNED.getOrDefault(place, hex(hash)).equals(hex(hash)), "Historia reescrita hasta", "History rewritten up to", place);
                     if (entry.containsKey("data")) values(leaf, text(entry.get("salt")).split(" "), entry.get("data"), place);
+                    if (entry.containsKey("data")) noteExpense(text(leaf.get("event")), fields(entry.get("data")));
                     for (Map<String, String> record : RECORDS.getOrDefault(place, List.of())) compare(record, line, place);
                     RECORDS.remove(place);
                 }
@@ -236,6 +244,44 @@ class Verify {
             String of = text(leaf.get("stream")) + " " + values.get("entry") + " ";
             ERASED.remove(of, values.get("values"));
             for (var replacement : fields(values.get("values")).entrySet()) ERASED.remove(of + replacement.getKey(), replacement.getValue());
+        }
+    }
+
+    /** Updates EXPENSES if the entry records or annuls an expense. */
+    static void noteExpense(String event, Map<String, String> data) {
+        if (!HASHES.containsKey("sample.json")) return;
+        String id = text(data.getOrDefault("expense", ""));
+        if (event.equals("project.money-spent")) EXPENSES.add(expense(id, text(data.get("spentOn")), data.get("amount")));
+        if (event.equals("actor.contribution-spent")) EXPENSES.add(expense(id, text(data.get("day")), data.get("moved")));
+        if (event.endsWith("-annulled") && !id.isEmpty()) EXPENSES.removeIf(it -> it.startsWith(id));
+    }
+
+    static String expense(String id, String day, String amount) {
+        return id + "," + day + "," + new BigDecimal(amount.replace("\"", "")).stripTrailingZeros().toPlainString();
+    }
+
+    /** Draws a sample of expenses again from candidates.csv, and verifies that an entry records each drawn expense. */
+    static void redraw() throws Exception {
+        record Candidate(String id, String day, BigDecimal amount, BigDecimal hash) {}
+        Map<String, String> sample = fields(Files.readString(HERE.resolve("sample.json")));
+        List<String> lines = Files.readAllLines(HERE.resolve("candidates.csv"));
+        Map<String, Candidate> candidates = new LinkedHashMap<>();
+        for (String line : lines.subList(1, lines.size())) {
+            String[] cells = line.split(",");
+            BigInteger hash = new BigInteger(1, sha256(bytes(text(sample.get("seed")) + ":" + cells[0])));
+            Candidate it = new Candidate(cells[0], cells[1], new BigDecimal(cells[2]), new BigDecimal(hash));
+            boolean inPeriod = it.day.compareTo(text(sample.get("from"))) >= 0 && it.day.compareTo(text(sample.get("to"))) <= 0;
+            must(candidates.put(it.id, it) == null && it.amount.signum() > 0 && inPeriod, "Candidato incorrecto", "Invalid candidate", line);
+        }
+        List<Candidate> drawn = candidates.values().stream()
+                .sorted((one, other) -> one.hash.multiply(other.amount).compareTo(other.hash.multiply(one.amount)))
+                .limit(Long.parseLong(sample.get("size"))).toList();
+        List<String> stated = fields(sample.get("drawn")).values().stream().map(Verify::text).toList();
+        must(drawn.stream().map(Candidate::id).toList().equals(stated), "El sorteo da otros gastos", "The draw gives other expenses", "sample.json");
+        for (Candidate it : drawn) {
+            String withoutId = expense("", it.day, "" + it.amount);
+            must(EXPENSES.remove(it.id + withoutId) || EXPENSES.remove(withoutId),
+                    "El gasto no coincide con su asiento", "The expense differs from its entry", it.id + withoutId);
         }
     }
 

@@ -15,9 +15,11 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.hito.audit.AuditStream;
 import org.hito.platform.AsOfTime;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
+import org.hito.platform.Rows;
 import org.hito.platform.SearchPatterns;
 import org.hito.platform.list.ListSource;
 import org.hito.platform.list.SortKey;
@@ -126,6 +128,24 @@ public class PeopleDirectory {
                             new FirmNames.Firm(firm.id(), names.getOrDefault(firm.id(), "")),
                             serviceAccount);
         }
+    }
+
+    /** @param lastSignIn null if the account has never signed in; the use of a token does not count */
+    public record ActiveAccount(UUID id, @Nullable Instant lastSignIn) {}
+
+    /** The enabled people and service accounts, by name and without the accounts of firms. */
+    public List<ActiveAccount> activeAccounts() {
+        requireReader();
+        return jdbc.sql(
+                        """
+                        SELECT p.id, (SELECT max(e.at) FROM audit_entry e WHERE e.stream = ? AND e.actor = p.id
+                          AND e.event IN ('identity.signed-in', 'identity.signed-in-by')) AS last_sign_in
+                        FROM person p JOIN person_access a ON a.person = p.id
+                        WHERE a.enabled AND a.organisation IS NULL ORDER BY lower(p.display_name), p.id
+                        """)
+                .param(AuditStream.SYSTEM.name())
+                .query(Rows.of(ActiveAccount.class))
+                .list();
     }
 
     public record WithSeats(Listed person, List<SeatsOfPerson.HeldSeat> seats) {}

@@ -248,6 +248,13 @@ public class InitiativeAccess {
         return heldSeats(person).stream().map(SeatsOfPerson.HeldSeat::body).collect(Collectors.toUnmodifiableSet());
     }
 
+    /** The person's seats on the initiative's deciding body and advisory council. */
+    public List<SeatsOfPerson.HeldSeat> seatsIn(Initiative initiative, UUID person) {
+        return heldSeats(person).stream()
+                .filter(it -> it.body().equals(initiative.body()) || it.body().equals(initiative.advisoryBody()))
+                .toList();
+    }
+
     private List<SeatsOfPerson.HeldSeat> heldSeats(UUID person) {
         return seats.obtain().stream()
                 .flatMap(it -> it.seatsOf(person).stream())

@@ -95,6 +95,23 @@ class ProofInBrowserIT {
         }
     }
 
+    @Test
+    void aSampleOfExpensesIsDrawnAgainInTheBrowser() throws Exception {
+        try (Visitor auditor = Visitor.withSession(port, Screen.DESK, as.session("auditor"))) {
+            auditor.open("/audit/sample?of=expenses&seed=uno&from=2020-01-01");
+            auditor.mustBeSound();
+            auditor.press("main form[action*='/sample/proof'] button");
+            Locator download = auditor.page.locator("#kept a[download]");
+            assertThat(download).isVisible(new IsVisibleOptions().setTimeout(PATIENCE));
+            UnpackedProof.of(auditor.file(String.valueOf(download.getAttribute("href"))), folder);
+        }
+        try (Visitor outsider = new Visitor(port, Screen.DESK)) {
+            outsider.page.navigate(folder.resolve("check.html").toUri().toString());
+            says(outsider, "Everything fits");
+            assertThat(outsider.page.locator("#compare")).containsText("The draw fits");
+        }
+    }
+
     private void says(Visitor outsider, String verdict) {
         outsider.page.locator("#folder").setInputFiles(folder);
         assertThat(outsider.page.locator("#verdict"))

@@ -381,6 +381,8 @@ class SoundPagesIT {
                 "/audit/alarms",
                 "/audit/search?words=consejo",
                 "/audit/sample?seed=7",
+                "/audit/sample?of=expenses&seed=7",
+                "/audit/readers",
                 "/audit/sample/proof?seed=7",
                 "/audit/clues",
                 "/audit/clues?clue=LATE",

@@ -186,6 +186,13 @@ class GateSeparationOfDutiesTest extends ProjectJourney {
         assertThat(tooLate.body().path("detail").asString()).contains("la persona que nombró la comunidad");
         assertThat(client.get("director", task).status()).isEqualTo(404);
         assertThat(tasks("council2", project)).hasSize(1);
+        assertThat(client.get("auditor", "/api/initiatives/" + initiative + "/readers")
+                        .body()
+                        .findParents("person"))
+                .filteredOn(it -> it.path("person").asString().equals("council2"))
+                .singleElement()
+                .asString()
+                .contains("Decide o decidió sobre el proyecto", "Tarea abierta: ");
         asBefore();
         assertThat(tasks("council2", project)).isEmpty();
         assertThat(tasks("director", project)).hasSize(1);

@@ -283,6 +283,17 @@ abstract class ReleasedData {
         assertThat(kinds).hasSizeGreaterThan(person.equals("admin") ? 10 : 40);
     }
 
+    /** Old audit entries do not name the id of their expense. */
+    @Test
+    void sampleOfOldExpensesVerifiesOffline(@TempDir Path folder) throws Exception {
+        byte[] zip = client.bytes(
+                "auditor", "/api/audit/sample.zip?of=expenses&seed=1&size=100&from=2000-01-01&to=2199-01-01");
+        UnpackedProof proof = UnpackedProof.of(zip, folder);
+
+        assertThat(proof.text("candidates.csv").lines()).hasSizeGreaterThan(1);
+        assertThat(proof.verify().says()).contains("The draw fits");
+    }
+
     /** Reads each list, and all details of its first element. */
     @Test
     void releasedGetEndpointsReturnNoServerErrors() {

@@ -75,6 +75,21 @@ class WorkingGroupTest {
     }
 
     @Test
+    void auditorSeesThatAMemberReadsThroughTheGroup() {
+
+        JsonNode readers = client.get("auditor", "/api/initiatives/" + initiative + "/readers")
+                .must(200)
+                .body();
+
+        assertThat(readers.findValuesAsString("person")).doesNotContain("advisor8");
+        assertThat(readers.findParents("person"))
+                .filteredOn(it -> it.path("person").asString().equals("advisor9"))
+                .singleElement()
+                .asString()
+                .contains("Grupo de trabajo: ");
+    }
+
+    @Test
     void removedMemberLosesAccessAndTheirClaimedTaskIsReleased() {
         String id = player.propose("advisor9", initiative, Map.of());
         player.complete("director", initiative, open("director", id), Map.of());

@@ -224,10 +224,7 @@ class ProofDocuments {
         List<DocumentView> stored = storedFiles(seals);
         Set<String> found = stored.stream().map(it -> it.id().toString()).collect(Collectors.toSet());
         return Stream.concat(
-                        // proofs are passed on, so even an auditor's has a withdrawn file only as part of a decision
-                        stored.stream()
-                                .filter(it -> !it.withdrawn() || read.isFrozen(it))
-                                .map(it -> file(it, seals)),
+                        stored.stream().filter(this::isIncluded).map(it -> file(it, seals)),
                         new TreeMap<>(seals.files)
                                 .entrySet().stream()
                                         .filter(it -> !found.contains(it.getKey()))
@@ -255,12 +252,22 @@ class ProofDocuments {
                 .toList();
     }
 
+    /** Proofs are passed on, so even an auditor's has a withdrawn file only as part of a decision. */
+    boolean isIncluded(DocumentView document) {
+        return !document.withdrawn() || read.isFrozen(document);
+    }
+
+    /** Where an evidence file is in the ZIP. */
+    String path(DocumentView document) {
+        String ending = read.uploadedName(document).replaceFirst("(?s).*(\\.[A-Za-z0-9]{1,5})$", "$1");
+        return "files/" + document.id() + (ending.startsWith(".") && ending.length() <= 6 ? ending : "");
+    }
+
     private ProofDocument file(DocumentView document, DocumentHashEntryFinder seals) {
         String id = document.id().toString();
         String name = read.uploadedName(document);
-        String ending = name.replaceFirst("(?s).*(\\.[A-Za-z0-9]{1,5})$", "$1");
         return new ProofDocument(
-                "files/" + id + (ending.startsWith(".") && ending.length() <= 6 ? ending : ""),
+                path(document),
                 "file",
                 () -> name,
                 new ProofDocumentOwner(AuditStream.initiative(document.initiative()), seals.projects.get(id)),

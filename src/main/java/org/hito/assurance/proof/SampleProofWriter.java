@@ -21,6 +21,7 @@ import java.util.function.IntConsumer;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.hito.assurance.search.DecisionSample;
+import org.hito.assurance.search.SampleCriteria;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Checkpoints;
 import org.hito.council.decision.Decision;
@@ -68,6 +69,7 @@ public class SampleProofWriter {
     private final ItemTitles titles;
     private final MessageSource messages;
     private final DateFormatter dateFormatter;
+    private final ExpenseSampleProof expenseProof;
 
     SampleProofWriter(
             DecisionSample sample,
@@ -77,7 +79,8 @@ public class SampleProofWriter {
             ITemplateEngine templates,
             ItemTitles titles,
             MessageSource messages,
-            DateFormatter dateFormatter) {
+            DateFormatter dateFormatter,
+            ExpenseSampleProof expenseProof) {
         this.sample = sample;
         this.proofs = proofs;
         this.checkpoints = checkpoints;
@@ -86,10 +89,14 @@ public class SampleProofWriter {
         this.titles = titles;
         this.messages = messages;
         this.dateFormatter = dateFormatter;
+        this.expenseProof = expenseProof;
     }
 
     /** Checks the permission now. The decisions are drawn when the proof is written, as the requesting user. */
-    public Proofs.Proof of(DecisionSample.Criteria criteria) {
+    public Proofs.Proof of(SampleCriteria criteria) {
+        if (criteria.ofExpenses()) {
+            return expenseProof.of(criteria);
+        }
         sample.mayDraw(criteria);
         ActingUser asking = currentUser.get();
         return new Proofs.Proof(
@@ -99,7 +106,7 @@ public class SampleProofWriter {
                 (out, percent) -> write(criteria, asking, out, percent));
     }
 
-    private void write(DecisionSample.Criteria criteria, ActingUser asking, OutputStream out, IntConsumer percent)
+    private void write(SampleCriteria criteria, ActingUser asking, OutputStream out, IntConsumer percent)
             throws IOException {
         DecisionSample.Sample drawn = currentUser.as(asking, () -> sample.draw(criteria));
         ProofZip zip = new ProofZip(out);
@@ -169,7 +176,7 @@ public class SampleProofWriter {
     }
 
     private byte[] list(
-            DecisionSample.Criteria criteria,
+            SampleCriteria criteria,
             DecisionSample.Sample drawn,
             List<@Nullable String> folders,
             Set<String> spoiled,

@@ -1,6 +1,5 @@
 package org.hito.assurance.search;
 
-import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -8,8 +7,6 @@ import java.util.UUID;
 import org.hito.council.decision.Decision;
 import org.hito.council.decision.DecisionRegister;
 import org.hito.history.AuditLogBrowser;
-import org.hito.platform.BadInput;
-import org.hito.platform.Sha256;
 import org.springframework.stereotype.Component;
 
 /**
@@ -18,14 +15,6 @@ import org.springframework.stereotype.Component;
  */
 @Component
 public class DecisionSample {
-
-    public static final int MOST = 100;
-
-    /**
-     * @param size the maximum number of decisions to draw
-     * @param to the last day, inclusive
-     */
-    public record Criteria(String seed, int size, LocalDate from, LocalDate to) {}
 
     /** @param among the total number of decisions in the period */
     public record Sample(List<Decision> decisions, int among) {}
@@ -39,20 +28,18 @@ public class DecisionSample {
     }
 
     /** Throws unless the user is an auditor and the size is valid. */
-    public void mayDraw(Criteria criteria) {
+    public void mayDraw(SampleCriteria criteria) {
         auditLogBrowser.requireAuditor();
-        if (criteria.size < 1 || criteria.size > MOST) {
-            throw new BadInput("problem.bad-limit", MOST);
-        }
+        criteria.requireValidSize();
     }
 
-    public Sample draw(Criteria criteria) {
+    public Sample draw(SampleCriteria criteria) {
         mayDraw(criteria);
-        List<UUID> all = register.decided(criteria.from, criteria.to);
+        List<UUID> all = register.decided(criteria.from(), criteria.to());
         List<UUID> first = all.stream()
-                .map(it -> Map.entry(sortKey(criteria.seed, it), it))
+                .map(it -> Map.entry(criteria.hash(it), it))
                 .sorted(Map.Entry.comparingByKey())
-                .limit(criteria.size)
+                .limit(criteria.size())
                 .map(Map.Entry::getValue)
                 .toList();
         return new Sample(
@@ -60,9 +47,5 @@ public class DecisionSample {
                         .sorted(Comparator.comparingInt(it -> first.indexOf(it.id())))
                         .toList(),
                 all.size());
-    }
-
-    private static String sortKey(String seed, UUID decision) {
-        return Sha256.hex(seed + ":" + decision);
     }
 }

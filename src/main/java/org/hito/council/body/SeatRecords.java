@@ -79,6 +79,7 @@ class SeatRecords implements RecordDeclaration {
                 .linkedBy("body", 180, bodies::get)
                 .shownOn(PageContent.list("/bodies", "body", "seat"))
                 .shownOn(PageContent.list("/people", "seat"))
+                .shownOn(PageContent.list("/audit/readers", "seat", "initiative", "account", "role", "token"))
                 .shownOn(PageContent.known("/bodies/{id}/members", "SELECT '/bodies/' || :id", "seat"))
                 .shownOn(this::seatsOfPerson)
                 .comparedBy(this::comparisons));

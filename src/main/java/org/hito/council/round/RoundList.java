@@ -90,6 +90,14 @@ public class RoundList {
                 .list();
     }
 
+    /** Those of the initiatives in which the current user sees at least one round. */
+    public Set<UUID> initiativesWithVisibleRounds(Collection<UUID> initiatives) {
+        return scope.bind(jdbc.sql("SELECT DISTINCT i.initiative" + SEEN + " AND i.initiative = ANY (:initiatives)"))
+                .param("initiatives", initiatives.toArray(UUID[]::new))
+                .query(UUID.class)
+                .set();
+    }
+
     /** Those of the matters that the current user sees. */
     public Set<UUID> visibleAmong(Collection<UUID> items) {
         return scope.bind(jdbc.sql("SELECT i.id" + SEEN + " AND i.id = ANY (:items)"))

@@ -2,12 +2,15 @@ package org.hito.dashboard.export;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.time.Instant;
 import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
 import java.time.temporal.Temporal;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import org.dhatim.fastexcel.Workbook;
+import org.hito.platform.AsOfTime;
 import org.hito.platform.BadInput;
 import org.hito.platform.web.ListExport;
 import org.hito.platform.web.XlsxSheet;
@@ -18,6 +21,7 @@ import org.springframework.context.MessageSource;
 final class ListWorkbook {
 
     static final int MAX_ROWS = 100_000;
+    private static final DateTimeFormatter AS_OF = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm", Locale.ROOT);
 
     private final MessageSource texts;
     private final Locale locale;
@@ -35,12 +39,22 @@ final class ListWorkbook {
         try (Workbook workbook = new Workbook(file, "Hito", "1.0")) {
             for (ListExport<?> list : lists) {
                 List<String> headings = list.headings().stream().map(this::text).toList();
-                XlsxSheet sheet = new XlsxSheet(workbook.newWorksheet(text(list.title())), zone, headings);
+                XlsxSheet sheet =
+                        new XlsxSheet(workbook.newWorksheet(text(list.title())), zone, asOfTitle(list), headings);
                 fill(sheet, list);
                 sheet.finish(warning);
             }
         }
         return file.toByteArray();
+    }
+
+    /** Null for current data. */
+    private @Nullable String asOfTitle(ListExport<?> list) {
+        Instant past = AsOfTime.read();
+        return past == null
+                ? null
+                : texts.getMessage(
+                        "export.as-of", new Object[] {list.title(), AS_OF.format(past.atZone(zone))}, locale);
     }
 
     private void fill(XlsxSheet sheet, ListExport<?> list) throws IOException {

@@ -45,6 +45,7 @@ final class UnusedContent {
                         .flatMap(it -> it),
                 sheet.selection().groups().stream()
                         .filter(it -> it.unused()
+                                && !sheet.isOwnExport()
                                 && it.kind() == RowGroups.Kind.OTHER
                                 && sheet.selection().chosen(it).isEmpty())
                         .flatMap(it -> groups(it, rows).stream())

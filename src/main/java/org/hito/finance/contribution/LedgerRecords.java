@@ -8,6 +8,7 @@ import org.hito.audit.record.Aspect;
 import org.hito.audit.record.LiveColumn.Lookup;
 import org.hito.audit.record.LiveColumn.Type;
 import org.hito.audit.record.LiveTable;
+import org.hito.audit.record.PageContent;
 import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
@@ -46,6 +47,8 @@ class LedgerRecords implements RecordDeclaration {
         return List.of(RecordType.withoutTable("ledger")
                 .readableBy(ReadRule.TEAM)
                 .address("/movements/{id}")
+                .page("/movements")
+                .shownOn(PageContent.list("/audit/sample", "expense", "spending"))
                 .with(new Aspect.Title("SELECT id, concept FROM finance_movement_entered WHERE id = ANY (:ids)"))
                 .liveTable(contributions())
                 .liveTable(receipts())

@@ -2,6 +2,7 @@ package org.hito.finance.ledger;
 
 import java.math.BigDecimal;
 import java.sql.Timestamp;
+import java.time.LocalDate;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -37,6 +38,13 @@ public class LedgerEntries {
         public LedgerTotal {
             received = NormalisedNumbers.number(received);
             spent = NormalisedNumbers.number(spent);
+        }
+    }
+
+    /** An expense in cash and in pesos. */
+    public record CashExpense(UUID id, LocalDate day, BigDecimal amount) {
+        public CashExpense {
+            amount = NormalisedNumbers.number(amount);
         }
     }
 
@@ -100,6 +108,24 @@ public class LedgerEntries {
                 .param(contributions.toArray(UUID[]::new))
                 .param(projects.toArray(UUID[]::new))
                 .query(ROW)
+                .list();
+    }
+
+    public List<LedgerEntry> all(Collection<UUID> ids) {
+        return select("SELECT * FROM finance_movement_entered WHERE id = ANY (?)")
+                .param(ids.toArray(UUID[]::new))
+                .query(ROW)
+                .list();
+    }
+
+    /** Those of a period that the current user may read, oldest first and without annulled ones. */
+    public List<CashExpense> cashExpenses(LocalDate from, LocalDate to) {
+        LedgerFilter filter = new LedgerFilter(null, Movement.Kind.SPENT, null, null, null, null, null, from, to);
+        String sql = "SELECT id, day, amount " + from(null, filter)
+                + " AND cash AND currency = :currency AND amount > 0 ORDER BY day, id";
+        return bind(jdbc.sql(sql), null, filter)
+                .param("currency", Spendings.CURRENCY)
+                .query(Rows.of(CashExpense.class))
                 .list();
     }
 
@@ -189,6 +215,8 @@ public class LedgerEntries {
                         : " AND initiative = :initiative AND (SELECT " + InitiativeAccess.READABLE
                                 + " FROM initiative_view i WHERE i.id = :initiative)")
                 + (filter.year() == null ? "" : " AND extract(year FROM day) = :year")
+                + (filter.from() == null ? "" : " AND day >= :firstDay")
+                + (filter.to() == null ? "" : " AND day <= :lastDay")
                 + (filter.kind() == null ? "" : " AND kind = :kind")
                 + (filter.funds() == null ? "" : " AND (project IS NOT NULL) = :ofProjects")
                 + (filter.project() == null ? "" : " AND project = :project")
@@ -200,6 +228,8 @@ public class LedgerEntries {
         return access.bindWithoutSeats(statement)
                 .param("initiative", initiative)
                 .param("year", filter.year())
+                .param("firstDay", filter.from())
+                .param("lastDay", filter.to())
                 .param("kind", Objects.toString(filter.kind(), null))
                 .param("ofProjects", filter.funds() == LedgerFilter.Funds.PROJECTS)
                 .param("project", filter.project())

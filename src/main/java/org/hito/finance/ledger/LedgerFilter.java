@@ -1,8 +1,10 @@
 package org.hito.finance.ledger;
 
 import io.swagger.v3.oas.annotations.Parameter;
+import java.time.LocalDate;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import org.springframework.format.annotation.DateTimeFormat;
 
 /** The criteria that filter a list of receipts and expenses. A null component does not filter. */
 public record LedgerFilter(
@@ -13,9 +15,17 @@ public record LedgerFilter(
         @Nullable UUID contribution,
         @Parameter(description = "Text in the concept, contributor, payee, contract, invoice or budget line") @Nullable
                 String q,
-        @Parameter(description = "`true` lists the annulled entries instead") @Nullable Boolean annulled) {
+        @Parameter(description = "`true` lists the annulled entries instead") @Nullable Boolean annulled,
+        @Parameter(description = "Only entries dated on or after this day")
+                @DateTimeFormat(iso = DateTimeFormat.ISO.DATE)
+                @Nullable
+                LocalDate from,
+        @Parameter(description = "Only entries dated on or before this day")
+                @DateTimeFormat(iso = DateTimeFormat.ISO.DATE)
+                @Nullable
+                LocalDate to) {
 
-    private static final LedgerFilter ALL = new LedgerFilter(null, null, null, null, null, null, null);
+    private static final LedgerFilter ALL = new LedgerFilter(null, null, null, null, null, null, null, null, null);
 
     public enum Funds {
         OPERATIONS,

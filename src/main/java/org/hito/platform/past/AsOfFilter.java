@@ -50,7 +50,8 @@ class AsOfFilter extends OncePerRequestFilter {
             throw new BadInput("problem.past-not-kept", dateFormatter.day(begin));
         }
         ChainCall chainCall = new ChainCall();
-        asOfReader.read(at, () -> chainCall.write(request, response, chain));
+        HttpServletResponse dated = new DatedDownloadResponse(response, dateFormatter.date(at));
+        asOfReader.read(at, () -> chainCall.write(request, dated, chain));
         chainCall.rethrow();
     }
 

@@ -26,16 +26,26 @@ public final class XlsxSheet {
     private final Worksheet sheet;
     private final ZoneId zone;
     private final int[] widths;
+    private final int headingRow;
     private int row;
 
     public XlsxSheet(Worksheet sheet, ZoneId zone, List<String> headings) {
+        this(sheet, zone, null, headings);
+    }
+
+    /** @param title written above the headings */
+    public XlsxSheet(Worksheet sheet, ZoneId zone, @Nullable String title, List<String> headings) {
         this.sheet = sheet;
         this.zone = zone;
         this.widths = new int[headings.size()];
         Arrays.fill(widths, MIN_WIDTH);
+        if (title != null) {
+            sheet.inlineString(row++, 0, title);
+        }
+        headingRow = row;
         write(headings);
-        sheet.range(0, 0, 0, widths.length - 1).style().bold().set();
-        sheet.freezePane(0, 1);
+        sheet.range(0, 0, headingRow, widths.length - 1).style().bold().set();
+        sheet.freezePane(0, headingRow + 1);
     }
 
     public void add(Collection<?> cells) throws IOException {
@@ -48,7 +58,7 @@ public final class XlsxSheet {
 
     /** @param note written below the rows */
     public void finish(@Nullable String note) throws IOException {
-        sheet.setAutoFilter(0, 0, row, widths.length - 1);
+        sheet.setAutoFilter(headingRow, 0, row, widths.length - 1);
         if (note != null) {
             sheet.inlineString(row + 2, 0, note);
         }

@@ -140,7 +140,7 @@ public class ProjectAccess {
     }
 
     /** Returns the projects whose gates the current user decides or decided instead of the director. */
-    private Set<UUID> decided() {
+    public Set<UUID> decided() {
         return asOfReader.now(() -> decidedProjects.by(currentUser.person()));
     }
 

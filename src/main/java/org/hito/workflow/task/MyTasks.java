@@ -182,6 +182,20 @@ public class MyTasks {
         return open.stream().filter(mine::contains).map(this::view).toList();
     }
 
+    /** The open tasks of these initiatives that the current user may open, even if a colleague has claimed them. A seat's own tasks, such as votes, are left out. */
+    public List<TaskView> openIn(Collection<UUID> initiatives) {
+        List<TaskRow> open = RequestCache.read(new OpenIn(initiatives), () -> table.openIn(initiatives));
+        Set<String> mine = doable(open.stream().map(TaskRow::id).toList());
+        UUID person = currentUser.person();
+        List<TaskRow> rows = open.stream()
+                .filter(it -> it.seat() == null || it.routing() != TaskRow.Routing.STANDARD)
+                .filter(it -> mine.contains(it.id()) || person.equals(it.assignee()))
+                .toList();
+        return rows.isEmpty() ? List.of() : views(rows, person);
+    }
+
+    private record OpenIn(Collection<UUID> initiatives) {}
+
     /** The business keys of the chamber's own processes in which the current user has an open task. */
     public List<String> ownProcessKeys() {
         List<TaskRow> open = table.routed().stream()

@@ -3,6 +3,7 @@ package org.hito.dashboard.export;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -192,7 +193,35 @@ class ListExportIT {
         String path = "/initiatives/{initiative}/funding";
 
         assertThat(export("director", path + "?at=" + calendar.today().minusYears(2)))
-                .hasSizeLessThan(export("director", path).size());
+                .hasSizeLessThan(export("director", path).size() + 1);
+    }
+
+    @Test
+    void theLedgerOfAllInitiativesIsExportedAsOfADateThatTheFileNames() throws Exception {
+        LocalDate day = calendar.today().minusMonths(3);
+        String path = "/movements?at=" + day;
+
+        List<Row> rows = export("auditor", path);
+
+        assertThat(open("auditor", path + "&export=xlsx").getHeader("Content-Disposition"))
+                .endsWith("-" + day + ".xlsx\"");
+        assertThat(rows.get(0).getCellText(0)).contains("con corte al " + day);
+        assertThat(rows.get(1).stream().map(it -> it.getText()))
+                .endsWith("Registrado por", "Tiene evidencia", "Comprobante");
+        assertThat(rows.get(2).getCellText(rows.get(1).getCellCount() - 3)).isNotBlank();
+        assertThat(rows).hasSizeLessThan(export("auditor", "/movements").size());
+        assertThat(export("council1", path)).hasSize(2);
+    }
+
+    @Test
+    void twoPeriodsDivideTheLedger() throws Exception {
+        LocalDate day = jdbc.queryForObject("SELECT min(day) FROM finance_movement", LocalDate.class);
+
+        int until = export("auditor", "/movements?to=" + day).size() - 1;
+
+        assertThat(until).isPositive();
+        assertThat(export("auditor", "/movements?from=" + day.plusDays(1)))
+                .hasSize(export("auditor", "/movements").size() - until);
     }
 
     @ParameterizedTest

@@ -1,7 +1,7 @@
 package org.hito.assurance.proof.web;
 
 import org.hito.assurance.proof.SampleProofWriter;
-import org.hito.assurance.search.DecisionSample;
+import org.hito.assurance.search.SampleCriteria;
 import org.hito.assurance.search.SampleQuery;
 import org.hito.command.NotACommand;
 import org.hito.platform.CommunityCalendar;
@@ -12,7 +12,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** The pages that prepare and offer the proof (a ZIP file that auditors verify offline) of a sample of decisions. */
+/** The pages that prepare and offer the proof (a ZIP file that auditors verify offline) of a sample. */
 @Controller
 class SampleProofPages {
 
@@ -28,7 +28,7 @@ class SampleProofPages {
 
     @GetMapping("/audit/sample/proof")
     String ofSample(@RequestParam String seed, SampleQuery named, Model model) {
-        DecisionSample.Criteria criteria = named.asked(calendar);
+        SampleCriteria criteria = named.asked(calendar);
         return offer.page(SampleProofUrls.of(criteria), sample.of(criteria), model);
     }
 
@@ -36,7 +36,7 @@ class SampleProofPages {
     @ExpensiveExport
     @NotACommand(value = NotACommand.Reason.READ_ONLY, api = "GET /api/audit/sample.zip")
     String makeOfSample(@RequestParam String seed, SampleQuery named) {
-        DecisionSample.Criteria criteria = named.asked(calendar);
+        SampleCriteria criteria = named.asked(calendar);
         return offer.make(SampleProofUrls.of(criteria), sample.of(criteria));
     }
 }

@@ -1,12 +1,15 @@
 package org.hito.assurance.search.web;
 
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.UUID;
 import org.hito.assurance.search.DecisionSample;
+import org.hito.assurance.search.ExpenseSample;
+import org.hito.assurance.search.SampleCriteria;
 import org.hito.assurance.search.SampleQuery;
 import org.hito.council.rule.Outcome;
 import org.hito.platform.CommunityCalendar;
@@ -18,7 +21,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseBody;
 
-/** The page and the REST endpoint for a seeded sample of decisions. */
+/** The page for seeded samples, and the REST endpoint for a sample of decisions. */
 @Controller
 class SamplePages {
 
@@ -30,19 +33,27 @@ class SamplePages {
 
     private final DecisionSample sample;
     private final CommunityCalendar calendar;
+    private final ExpenseSample expenseSample;
 
-    SamplePages(DecisionSample sample, CommunityCalendar calendar) {
+    SamplePages(DecisionSample sample, CommunityCalendar calendar, ExpenseSample expenseSample) {
         this.sample = sample;
         this.calendar = calendar;
+        this.expenseSample = expenseSample;
     }
 
     @GetMapping("/audit/sample")
     String sample(SampleQuery named, Model model) {
-        DecisionSample.Criteria criteria = named.asked(calendar);
+        SampleCriteria criteria = named.asked(calendar);
         sample.mayDraw(criteria);
         model.addAttribute("asked", criteria);
-        model.addAttribute("most", DecisionSample.MOST);
-        model.addAttribute("drawn", criteria.seed().isEmpty() ? null : sample.draw(criteria));
+        model.addAttribute("most", SampleCriteria.MAX_SIZE);
+        if (!criteria.seed().isEmpty()) {
+            if (criteria.ofExpenses()) {
+                model.addAttribute("expenses", expenseSample.draw(criteria));
+            } else {
+                model.addAttribute("drawn", sample.draw(criteria));
+            }
+        }
         return "assurance/audit-sample";
     }
 
@@ -55,8 +66,12 @@ class SamplePages {
             @RequestParam String seed,
             @RequestParam(required = false) @Nullable Integer size,
             @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate from,
-            @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate to) {
-        DecisionSample.Criteria criteria = new SampleQuery(seed, size, from, to).asked(calendar);
+            @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate to,
+            @Parameter(description = "With `expenses`, the response is that of `GET /api/audit/sample/expenses`")
+                    @RequestParam(required = false)
+                    @Nullable
+                    String of) {
+        SampleCriteria criteria = new SampleQuery(of, seed, size, from, to).asked(calendar);
         DecisionSample.Sample drawn = sample.draw(criteria);
         return new SampleJson(
                 criteria.seed(),

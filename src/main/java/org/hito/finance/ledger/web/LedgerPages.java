@@ -5,6 +5,7 @@ import java.util.stream.Stream;
 import org.hito.annulment.Annulments;
 import org.hito.document.Documents;
 import org.hito.finance.ledger.AccountComparisons;
+import org.hito.finance.ledger.EntryOrigins;
 import org.hito.finance.ledger.EntryTitles;
 import org.hito.finance.ledger.LedgerEntries;
 import org.hito.finance.ledger.LedgerEntry;
@@ -41,6 +42,7 @@ class LedgerPages {
     private final People people;
     private final Lists lists;
     private final AccountComparisons comparisons;
+    private final EntryOrigins origins;
 
     LedgerPages(
             LedgerEntries entries,
@@ -52,7 +54,8 @@ class LedgerPages {
             Documents documents,
             People people,
             Lists lists,
-            AccountComparisons comparisons) {
+            AccountComparisons comparisons,
+            EntryOrigins origins) {
         this.entries = entries;
         this.titles = titles;
         this.annulments = annulments;
@@ -63,6 +66,7 @@ class LedgerPages {
         this.people = people;
         this.lists = lists;
         this.comparisons = comparisons;
+        this.origins = origins;
     }
 
     @GetMapping("/initiatives/{id}/movements")
@@ -81,10 +85,15 @@ class LedgerPages {
     }
 
     private String show(@Nullable UUID initiative, LedgerFilter filter, boolean mayRecord, Model model) {
-        RecordList<LedgerEntry> list = lists.of("ledger", entries.source(initiative, filter));
+        ProvenanceColumns provenance = new ProvenanceColumns(people, origins);
+        RecordList<LedgerEntry> list =
+                lists.of("ledger", entries.source(initiative, filter).with(provenance::register));
         columns(list, initiative == null);
+        provenance.addTo(list);
         list.filter(PageFilter.search("q", "ledger.search"))
                 .filter(PageFilter.number("year", "funding.year"))
+                .filter(PageFilter.date("from", "portfolio.filter.from"))
+                .filter(PageFilter.date("to", "portfolio.filter.to"))
                 .filter(PageFilter.select("kind", "ledger.kind", Movement.Kind.values(), "ledger.kind"))
                 .filter(PageFilter.select("funds", "ledger.funds", LedgerFilter.Funds.values(), "ledger.funds"))
                 .filter(PageFilter.checkbox("annulled", "ledger.annulled"))
