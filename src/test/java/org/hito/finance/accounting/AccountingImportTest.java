@@ -5,6 +5,7 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.multipart;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,6 +25,8 @@ import org.hito.testing.As;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -235,8 +238,9 @@ class AccountingImportTest {
                 .contains("Después cambiaron movimientos");
     }
 
-    @Test
-    void hitosOwnExportAddsNothingAndProvesNothing() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void hitosOwnExportAddsNothingAndProvesNothing(boolean asOf) {
         money.receive(pledge, 700);
         List.of(10, 20, 30).forEach(it -> money.spend(pledge, it));
         money.post(
@@ -249,7 +253,8 @@ class AccountingImportTest {
         byte[] export = Answer.bytes(
                 money.api.mvc(),
                 200,
-                MockMvcRequestBuilders.get(ledger + "?export=xlsx")
+                MockMvcRequestBuilders.get(ledger + "?export=xlsx"
+                                + (asOf ? "&at=" + beans.getBean(Clock.class).instant() : ""))
                         .with(money.api.as().visitor(director)));
         JsonNode preview = send(201, director, new MockMultipartFile("file", "movimientos.xlsx", null, export), "");
         confirm(200, preview);
