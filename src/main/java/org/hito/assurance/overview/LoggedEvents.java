@@ -46,7 +46,7 @@ public class LoggedEvents {
 
     /**
      * @param history the name of its initiative or council
-     * @param username of the person who acted or set the process off; null for a timer
+     * @param username of the person who acted or set the process off; null for a timer and for a vote
      * @param kind only for {@link Selection#CHANGES}
      */
     public record LoggedEvent(
@@ -75,7 +75,8 @@ public class LoggedEvents {
                     WHEN e.event LIKE '%annulled' THEN 'ANNULMENT' ELSE 'OTHER' END AS kind
         FROM audit_entry e LEFT JOIN audit_value v USING (stream, seq)
         LEFT JOIN initiative_view i ON 'initiative:' || i.id = e.stream
-        LEFT JOIN person_view p ON p.id::text = coalesce(e.actor::text, audit_readable(v.data) ->> 'causedBy')
+        LEFT JOIN person_view p ON p.id::text = coalesce(e.actor::text,
+            CASE WHEN e.event NOT LIKE '%-by-body' THEN audit_readable(v.data) ->> 'causedBy' END)
         WHERE
         """;
 

@@ -23,8 +23,12 @@ public class ItemSummaries {
                 .map(it -> it.summary(item))
                 .filter(it -> !it.isEmpty())
                 .findFirst()
-                .orElseGet(() ->
-                        item.aboutRequest() ? FrozenText.firstList(item.text()) : titles.sayAll(keyLines(item.text())));
+                .orElseGet(() -> item.aboutRequest()
+                        ? FrozenText.firstList(item.text())
+                        : titles.sayAll(
+                                item.kind() == ItemKind.CONDITION
+                                        ? FrozenText.lines(item.text())
+                                        : keyLines(item.text())));
     }
 
     /** The first line, and those that name an amount. */

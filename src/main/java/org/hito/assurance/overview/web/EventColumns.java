@@ -14,14 +14,17 @@ final class EventColumns {
         list.text("initiative", event.andThen(LoggedEvent::history))
                 .sql("initiative")
                 .searched();
-        list.text("person", it -> event.apply(it).person())
-                .sql("person")
-                .searched()
-                .ifAbsent("audit.process");
+        list.text("person", event.andThen(EventColumns::who)).sql("person").searched();
         list.time("date", event.andThen(it -> it.entry().at())).sql("at").filter();
         list.text("entry-hash", event.andThen(it -> it.entry().hash()))
                 .sql("concat(stream, ' ', data)")
                 .searched()
                 .exportOnly();
+    }
+
+    private static Object who(LoggedEvent event) {
+        return Objects.requireNonNullElse(
+                event.person(),
+                ListExport.text(event.entry().event().endsWith("-by-body") ? "waivers.council" : "audit.process"));
     }
 }

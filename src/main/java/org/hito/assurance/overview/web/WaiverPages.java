@@ -68,7 +68,9 @@ class WaiverPages {
         RecordList<LoggedEvent> list =
                 lists.of("waivers", events.of(Selection.WAIVERS).with(events::load));
         var title = list.text("waived", it -> it.entry().text(isStep(it) ? "name" : "text"))
-                .link(it -> it.described().path());
+                .link(it -> Ids.find(it.entry().text("decision"))
+                        .map(round -> "/rounds/" + round)
+                        .orElse(it.described().path()));
         list.text("kind", it -> ListExport.text("waivers.kind." + it.entry().event()))
                 .below(title);
         list.text("reasons", it -> it.entry().text("grounds"));
