@@ -14,6 +14,7 @@ import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.Team;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.CurrentUser;
+import org.hito.platform.RequestCache;
 import org.hito.project.register.ProjectAccess;
 import org.hito.project.register.Projects;
 import org.hito.workflow.task.MyTasks;
@@ -110,10 +111,14 @@ class AccessExplainer {
         return projectAccess.myGroups().stream().map(it -> reason(it.initiative(), "group", it.theme()));
     }
 
+    /** The members of a council all see the same projects. */
+    private record WithIds(Set<UUID> ids) {}
+
     private Stream<Reason> ofProjects(Set<UUID> ids, String kind) {
         return ids.isEmpty()
                 ? Stream.empty()
-                : projects.all(ids).stream().map(it -> reason(it.initiative(), kind, it.name()));
+                : RequestCache.read(new WithIds(ids), () -> projects.all(ids)).stream()
+                        .map(it -> reason(it.initiative(), kind, it.name()));
     }
 
     private Stream<Reason> tasks(Set<UUID> initiatives) {

@@ -87,10 +87,13 @@ public class WorkingGroups implements GroupsOfPerson {
 
     /** Returns a person's groups, ordered by theme. */
     public List<WorkingGroup> ofPerson(UUID person) {
-        return jdbc.sql(GROUPS + " WHERE g.id = ANY (?) ORDER BY g.theme, g.id")
-                .param(groupsOf(person).toArray(UUID[]::new))
-                .query(ROW)
-                .list();
+        UUID[] ids = groupsOf(person).toArray(UUID[]::new);
+        return ids.length == 0
+                ? List.of()
+                : jdbc.sql(GROUPS + " WHERE g.id = ANY (?) ORDER BY g.theme, g.id")
+                        .param(ids)
+                        .query(ROW)
+                        .list();
     }
 
     /** Returns a page of a person's groups, ordered by theme. */
