@@ -14,7 +14,7 @@ import "./grid.js";
 import "./list.js";
 import "./mentions.js";
 import "./names.js";
-import "./page-parts.js";
+import "./filters.js";
 import "./passkey.js";
 import "./pictures.js";
 import "./refresh.js";

@@ -1,5 +1,5 @@
-// On a phone, tabs and menus can be wider than the page. Scrolls the current link into view.
-for (const tabs of document.querySelectorAll(".tabs, #page > .sub-menu")) {
+// On a phone, tabs can be wider than the page. Scrolls the current link into view.
+for (const tabs of document.querySelectorAll(".tabs")) {
   const open = tabs.querySelector("[aria-current]");
   if (open) {
     tabs.scrollLeft = open.offsetLeft - (tabs.clientWidth - open.offsetWidth) / 2;

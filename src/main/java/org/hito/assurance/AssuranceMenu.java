@@ -2,7 +2,8 @@ package org.hito.assurance;
 
 import org.hito.council.round.RoundAccess;
 import org.hito.identity.Role;
-import org.hito.initiative.PagePart;
+import org.hito.initiative.InitiativeSection;
+import org.hito.initiative.SectionPage;
 import org.hito.initiative.SectionPage.Reader;
 import org.hito.platform.MenuEntry;
 import org.hito.platform.MenuSection;
@@ -49,8 +50,8 @@ class AssuranceMenu {
     }
 
     @Bean
-    PagePart proofPart(RoundAccess rounds) {
-        return PagePart.of("/history", 20, "proof.offer.title", "/proof")
+    SectionPage proofSectionPage(RoundAccess rounds) {
+        return SectionPage.of(InitiativeSection.HISTORY, 30, "proof.offer.title", "/proof")
                 .when(Reader::seesWork)
                 .when(reader -> !rounds.areRestricted(reader.initiative().id()));
     }

@@ -21,6 +21,7 @@ public record InitiativeFrame(
         String reference,
         String name,
         InitiativeStatus status,
+        @Nullable Phase phase,
         String director,
         @Nullable String standIn,
         @Nullable LocalDate standInUntil,

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.audit.record.RecordLookup;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.platform.PhaseProgressLine;
@@ -24,7 +25,8 @@ public class InitiativeFrames {
     private final InitiativeEndDates initiativeEndDates;
     private final DossierRestrictions dossierRestrictions;
     private final PendingClosures pendingClosures;
-    private final SingletonSupplier<List<InitiativeNavigationTarget>> pages;
+    private final SingletonSupplier<List<SectionPage>> pages;
+    private final RecordLookup records;
 
     InitiativeFrames(
             InitiativeAccess access,
@@ -33,7 +35,8 @@ public class InitiativeFrames {
             InitiativeEndDates initiativeEndDates,
             DossierRestrictions dossierRestrictions,
             PendingClosures pendingClosures,
-            ObjectProvider<InitiativeNavigationTarget> pages) {
+            ObjectProvider<SectionPage> pages,
+            RecordLookup records) {
         this.access = access;
         this.people = people;
         this.dateFormatter = dateFormatter;
@@ -41,6 +44,7 @@ public class InitiativeFrames {
         this.dossierRestrictions = dossierRestrictions;
         this.pendingClosures = pendingClosures;
         this.pages = SingletonSupplier.of(() -> pages.stream().toList());
+        this.records = records;
     }
 
     /** Returns the frame if the current user sees more than the initiative's name, and 404 otherwise. */
@@ -57,6 +61,7 @@ public class InitiativeFrames {
                 initiative.reference(),
                 initiative.name(),
                 initiative.status(),
+                initiative.phase(),
                 name(directors, initiative.director()),
                 initiative.standIn() == null ? null : name(directors, initiative.standIn()),
                 initiative.standInUntil(),
@@ -71,7 +76,10 @@ public class InitiativeFrames {
                         && initiative.hasOperated()
                         && pendingClosures.closureInProgress(initiative.id()),
                 sight,
-                new InitiativeMenu(pages.obtain(), new SectionPage.Reader(initiative, sight, recused)));
+                new InitiativeMenu(
+                        pages.obtain(),
+                        new SectionPage.Reader(initiative, sight, recused),
+                        paths -> records.listsWithRecords(initiative.id(), paths)));
     }
 
     private static String name(Map<UUID, PersonView> people, UUID person) {

@@ -18,8 +18,8 @@ public record SectionPage(
         String label,
         Function<Initiative, String> url,
         Predicate<Reader> condition,
-        List<String> included)
-        implements InitiativeNavigationTarget {
+        List<String> included,
+        boolean rare) {
 
     /** The current user's relation to an initiative. */
     public record Reader(Initiative initiative, InitiativeAccess.Sight sight, boolean recused) {
@@ -44,14 +44,19 @@ public record SectionPage(
     }
 
     public static SectionPage of(InitiativeSection section, int order, String label, Function<Initiative, String> url) {
-        return new SectionPage(section, order, label, url, reader -> true, List.of());
+        return new SectionPage(section, order, label, url, reader -> true, List.of(), false);
     }
 
     public SectionPage when(Predicate<Reader> required) {
-        return new SectionPage(section, order, label, url, condition.and(required), included);
+        return new SectionPage(section, order, label, url, condition.and(required), included, rare);
     }
 
     public SectionPage including(String... suffixes) {
-        return new SectionPage(section, order, label, url, condition, List.of(suffixes));
+        return new SectionPage(section, order, label, url, condition, List.of(suffixes), rare);
+    }
+
+    /** Few chambers use it, so it waits behind "More" until the record type that is listed on it has a record. */
+    public SectionPage rarelyUsed() {
+        return new SectionPage(section, order, label, url, condition, included, true);
     }
 }

@@ -1,7 +1,6 @@
 package org.hito.operation;
 
 import org.hito.initiative.InitiativeSection;
-import org.hito.initiative.PagePart;
 import org.hito.initiative.Phase;
 import org.hito.initiative.SectionPage;
 import org.hito.initiative.SectionPage.Reader;
@@ -20,9 +19,10 @@ class OperationMenu {
     }
 
     @Bean
-    PagePart communicationsPart() {
-        return PagePart.of("/years", 10, "menu.initiative.communications", "/communications")
-                .when(reader -> reader.initiative().hasOperated());
+    SectionPage communicationsSectionPage() {
+        return SectionPage.of(InitiativeSection.PLAN, 40, "menu.initiative.communications", "/communications")
+                .when(reader -> reader.initiative().hasOperated())
+                .rarelyUsed();
     }
 
     @Bean
@@ -31,16 +31,18 @@ class OperationMenu {
     }
 
     @Bean
-    PagePart agreementPart() {
-        return PagePart.of("/council", 10, "menu.initiative.agreement", "/agreement")
+    SectionPage agreementSectionPage() {
+        return SectionPage.of(InitiativeSection.GOVERNANCE, 60, "menu.initiative.agreement", "/agreement")
                 .when(reader -> reader.initiative()
                         .milestone(Phase.STRUCTURING)
                         .status()
-                        .approved());
+                        .approved())
+                .rarelyUsed();
     }
 
     @Bean
     SectionPage representationSectionPage() {
-        return SectionPage.of(InitiativeSection.GOVERNANCE, 70, "menu.initiative.representation", "/representation");
+        return SectionPage.of(InitiativeSection.GOVERNANCE, 70, "menu.initiative.representation", "/representation")
+                .rarelyUsed();
     }
 }

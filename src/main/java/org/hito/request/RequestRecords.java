@@ -12,7 +12,7 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.RetentionClass;
 import org.hito.audit.record.Searchable;
-import org.hito.initiative.PagePart;
+import org.hito.initiative.InitiativeSection;
 import org.hito.initiative.SectionPage;
 import org.hito.workflow.region.RequestModel;
 import org.springframework.context.annotation.Bean;
@@ -83,8 +83,9 @@ class RequestRecords implements RecordDeclaration {
     }
 
     @Bean
-    static PagePart requestsPart() {
-        return PagePart.of("/council", 20, "requests.title", "/requests").when(SectionPage.Reader::seesWork);
+    static SectionPage requestsSectionPage() {
+        return SectionPage.of(InitiativeSection.GOVERNANCE, 15, "requests.title", "/requests")
+                .when(SectionPage.Reader::seesWork);
     }
 
     @Override

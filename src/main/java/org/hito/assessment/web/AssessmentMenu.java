@@ -2,7 +2,7 @@ package org.hito.assessment.web;
 
 import org.hito.assessment.questionnaire.Questionnaires;
 import org.hito.identity.Role;
-import org.hito.initiative.PagePart;
+import org.hito.initiative.InitiativeSection;
 import org.hito.initiative.SectionPage;
 import org.hito.platform.MenuEntry;
 import org.hito.platform.MenuSection;
@@ -14,10 +14,10 @@ import org.springframework.context.annotation.Configuration;
 class AssessmentMenu {
 
     @Bean
-    PagePart assessmentsPart() {
-        return PagePart.of("/continuity", 20, "assessment.list", "/assessments")
-                .unfolded()
-                .when(SectionPage.Reader::seesWork);
+    SectionPage assessmentsSectionPage() {
+        return SectionPage.of(InitiativeSection.PLAN, 70, "assessment.list", "/assessments")
+                .when(SectionPage.Reader::seesWork)
+                .rarelyUsed();
     }
 
     @Bean

@@ -2,8 +2,10 @@ package org.hito.audit.record;
 
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.audit.record.Aspect.Owner;
@@ -54,5 +56,23 @@ public class RecordLookup {
                 .findFirst()
                 .flatMap(RecordType::ownPage)
                 .map(it -> it.replace("{id}", id.toString()));
+    }
+
+    /** Those of an initiative's pages whose listed record type has a record there. Its table needs the column {@code initiative}. */
+    public Set<String> listsWithRecords(UUID initiative, List<String> paths) {
+        String query = paths.stream()
+                .flatMap(path -> types
+                        .listedOn(path.replace(initiative.toString(), "{id}"))
+                        .filter(it -> it.first(Aspect.Table.class).isPresent())
+                        .map(it -> "SELECT %d WHERE EXISTS (SELECT 1 FROM %s WHERE initiative = :id)"
+                                .formatted(paths.indexOf(path), it.table()))
+                        .stream())
+                .collect(Collectors.joining(" UNION ALL "));
+        return query.isEmpty()
+                ? Set.of()
+                : jdbc.sql(query)
+                        .param("id", initiative)
+                        .query((row, n) -> paths.get(row.getInt(1)))
+                        .set();
     }
 }

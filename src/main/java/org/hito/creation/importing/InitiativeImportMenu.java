@@ -1,6 +1,7 @@
 package org.hito.creation.importing;
 
-import org.hito.initiative.PagePart;
+import org.hito.initiative.InitiativeSection;
+import org.hito.initiative.SectionPage;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -9,8 +10,8 @@ import org.springframework.context.annotation.Configuration;
 class InitiativeImportMenu {
 
     @Bean
-    PagePart importPart(InitiativeImportTable arrivals) {
-        return PagePart.of("/history", 30, "menu.initiative.import", "/arrival")
+    SectionPage importSectionPage(InitiativeImportTable arrivals) {
+        return SectionPage.of(InitiativeSection.HISTORY, 40, "menu.initiative.import", "/arrival")
                 .when(reader -> arrivals.of(reader.initiative().id()).isPresent());
     }
 }

@@ -16,7 +16,6 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.InitiativeList;
-import org.hito.initiative.InitiativeNavigationTarget;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.SectionPage;
 import org.hito.platform.web.MainMenu;
@@ -39,7 +38,7 @@ class PageSearch {
     private record Page(String label, String section, String url) {}
 
     private final PageLayout pageLayout;
-    private final List<InitiativeNavigationTarget> destinations;
+    private final List<SectionPage> destinations;
     private final InitiativeList list;
     private final Initiatives initiatives;
     private final InitiativeAccess access;
@@ -48,7 +47,7 @@ class PageSearch {
 
     PageSearch(
             PageLayout pageLayout,
-            List<InitiativeNavigationTarget> destinations,
+            List<SectionPage> destinations,
             InitiativeList list,
             Initiatives initiatives,
             InitiativeAccess access,
@@ -71,7 +70,7 @@ class PageSearch {
     Stream<String> labels() {
         return Stream.concat(
                         Stream.concat(mainMenu(), help()).map(Page::label),
-                        destinations.stream().map(InitiativeNavigationTarget::label))
+                        destinations.stream().map(SectionPage::label))
                 .map(this::text);
     }
 
@@ -101,7 +100,7 @@ class PageSearch {
 
     /** The words that are in no label name the initiative, as in "indicadores energía". */
     private Stream<SearchHit> ofInitiatives(SearchTerms terms) {
-        List<InitiativeNavigationTarget> named =
+        List<SectionPage> named =
                 destinations.stream().filter(it -> terms.overlaps(name(it))).toList();
         if (named.isEmpty()) {
             return Stream.empty();
@@ -139,11 +138,8 @@ class PageSearch {
     }
 
     /** A page is also found by its section. */
-    private String name(InitiativeNavigationTarget initiativeNavigationTarget) {
-        return text(initiativeNavigationTarget.label())
-                + (initiativeNavigationTarget instanceof SectionPage page
-                        ? " " + text("InitiativeSection." + page.section())
-                        : "");
+    private String name(SectionPage page) {
+        return text(page.label()) + " " + text("InitiativeSection." + page.section());
     }
 
     private SearchHit hit(String label, String url, @Nullable UUID initiative, String place) {

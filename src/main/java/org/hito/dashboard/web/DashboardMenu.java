@@ -2,7 +2,6 @@ package org.hito.dashboard.web;
 
 import org.hito.identity.Role;
 import org.hito.initiative.InitiativeSection;
-import org.hito.initiative.PagePart;
 import org.hito.initiative.SectionPage;
 import org.hito.initiative.SectionPage.Reader;
 import org.hito.platform.MenuEntry;
@@ -84,16 +83,17 @@ class DashboardMenu {
     }
 
     @Bean
-    PagePart goalsPart() {
-        return PagePart.of("/results", 10, "goal.list", "/goals")
-                .when(reader -> reader.initiative().hasOperated());
+    SectionPage goalsSectionPage() {
+        return SectionPage.of(InitiativeSection.PLAN, 35, "goal.list", "/goals")
+                .when(reader -> reader.initiative().hasOperated())
+                .rarelyUsed();
     }
 
     @Bean
-    PagePart drillPart() {
-        return PagePart.of("/continuity", 10, "menu.initiative.drill", "/drill")
-                .unfolded()
-                .when(reader -> reader.initiative().status().open());
+    SectionPage drillSectionPage() {
+        return SectionPage.of(InitiativeSection.PLAN, 65, "menu.initiative.drill", "/drill")
+                .when(reader -> reader.initiative().status().open())
+                .rarelyUsed();
     }
 
     @Bean

@@ -6,7 +6,7 @@ import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
-import org.hito.initiative.PagePart;
+import org.hito.initiative.InitiativeSection;
 import org.hito.initiative.SectionPage;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.list.Column;
@@ -72,10 +72,10 @@ class LetterRecords implements RecordDeclaration {
     }
 
     @Bean
-    static PagePart lettersPart() {
-        return PagePart.of("/representation", 10, "letters.title", "/letters")
-                .unfolded()
-                .when(SectionPage.Reader::seesWork);
+    static SectionPage lettersSectionPage() {
+        return SectionPage.of(InitiativeSection.GOVERNANCE, 75, "letters.title", "/letters")
+                .when(SectionPage.Reader::seesWork)
+                .rarelyUsed();
     }
 
     @Override

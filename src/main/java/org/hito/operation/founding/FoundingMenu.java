@@ -1,6 +1,7 @@
 package org.hito.operation.founding;
 
-import org.hito.initiative.PagePart;
+import org.hito.initiative.InitiativeSection;
+import org.hito.initiative.SectionPage;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -9,8 +10,9 @@ import org.springframework.context.annotation.Configuration;
 class FoundingMenu {
 
     @Bean
-    PagePart foundingPart(Foundings foundings) {
-        return PagePart.of("/direction", 30, "menu.initiative.founding", "/founding")
-                .when(reader -> !foundings.of(reader.initiative().id()).isEmpty());
+    SectionPage foundingSectionPage(Foundings foundings) {
+        return SectionPage.of(InitiativeSection.GOVERNANCE, 90, "menu.initiative.founding", "/founding")
+                .when(reader -> !foundings.of(reader.initiative().id()).isEmpty())
+                .rarelyUsed();
     }
 }

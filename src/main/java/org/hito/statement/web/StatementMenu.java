@@ -1,7 +1,8 @@
 package org.hito.statement.web;
 
 import org.hito.identity.Role;
-import org.hito.initiative.PagePart;
+import org.hito.initiative.InitiativeSection;
+import org.hito.initiative.SectionPage;
 import org.hito.initiative.SectionPage.Reader;
 import org.hito.platform.MenuEntry;
 import org.hito.platform.MenuSection;
@@ -19,7 +20,8 @@ class StatementMenu {
     }
 
     @Bean
-    PagePart statementsPart() {
-        return PagePart.of("/funding", 20, "statement.list", "/statements").when(Reader::seesWork);
+    SectionPage statementsSectionPage() {
+        return SectionPage.of(InitiativeSection.FUNDING, 30, "statement.list", "/statements")
+                .when(Reader::seesWork);
     }
 }

@@ -1,7 +1,8 @@
 package org.hito.council.overview.web;
 
 import java.util.Objects;
-import org.hito.initiative.PagePart;
+import org.hito.initiative.InitiativeSection;
+import org.hito.initiative.SectionPage;
 import org.hito.platform.MenuEntry;
 import org.hito.platform.MenuSection;
 import org.springframework.context.annotation.Bean;
@@ -32,18 +33,22 @@ class CouncilMenu {
     }
 
     @Bean
-    PagePart councilPart() {
-        return PagePart.of("/direction", 10, "menu.initiative.council", initiative -> "/bodies/" + initiative.body())
+    SectionPage councilSectionPage() {
+        return SectionPage.of(
+                        InitiativeSection.GOVERNANCE,
+                        25,
+                        "menu.initiative.council",
+                        initiative -> "/bodies/" + initiative.body())
                 .when(reader -> reader.initiative().body() != null)
                 .when(reader -> !Objects.equals(
                         reader.initiative().body(), reader.initiative().advisoryBody()));
     }
 
     @Bean
-    PagePart advisersPart() {
-        return PagePart.of(
-                        "/direction",
-                        20,
+    SectionPage advisersSectionPage() {
+        return SectionPage.of(
+                        InitiativeSection.GOVERNANCE,
+                        26,
                         "BodyKind.ADVISORY_COUNCIL",
                         initiative -> "/bodies/" + initiative.advisoryBody())
                 .when(reader -> reader.initiative().advisoryBody() != null);

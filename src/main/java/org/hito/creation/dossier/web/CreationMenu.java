@@ -2,7 +2,6 @@ package org.hito.creation.dossier.web;
 
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeSection;
-import org.hito.initiative.PagePart;
 import org.hito.initiative.SectionPage;
 import org.hito.initiative.SectionPage.Reader;
 import org.hito.initiative.TeamRole;
@@ -20,8 +19,8 @@ class CreationMenu {
     }
 
     @Bean
-    PagePart schedulePart(InitiativeAccess access) {
-        return PagePart.of("/dossier", 10, "menu.initiative.schedule", "/plan")
+    SectionPage scheduleSectionPage(InitiativeAccess access) {
+        return SectionPage.of(InitiativeSection.PLAN, 25, "menu.initiative.schedule", "/plan")
                 .when(reader -> reader.initiative().status().open())
                 .when(reader -> reader.initiative().phase() != null)
                 .when(reader -> access.permission(reader.initiative(), TeamRole.DIRECTOR)
@@ -29,8 +28,10 @@ class CreationMenu {
     }
 
     @Bean
-    PagePart mapPart() {
-        return PagePart.of("/dossier", 20, "menu.initiative.map", "/map").when(Reader::seesDossier);
+    SectionPage mapSectionPage() {
+        return SectionPage.of(InitiativeSection.PLAN, 45, "menu.initiative.map", "/map")
+                .when(Reader::seesDossier)
+                .rarelyUsed();
     }
 
     @Bean

@@ -2,7 +2,6 @@ package org.hito.firms.overview.web;
 
 import org.hito.identity.Role;
 import org.hito.initiative.InitiativeSection;
-import org.hito.initiative.PagePart;
 import org.hito.initiative.SectionPage;
 import org.hito.initiative.SectionPage.Reader;
 import org.hito.platform.MenuEntry;
@@ -27,13 +26,16 @@ class FirmsMenu {
     }
 
     @Bean
-    PagePart anchorsPart() {
-        return PagePart.of("/actors", 10, "anchor.title", "/anchors").when(Reader::seesWork);
+    SectionPage anchorsSectionPage() {
+        return SectionPage.of(InitiativeSection.FIRMS, 60, "anchor.title", "/anchors")
+                .when(Reader::seesWork)
+                .rarelyUsed();
     }
 
     @Bean
-    PagePart interactionsPart() {
-        return PagePart.of("/actors", 5, "interaction.title", "/interactions").when(Reader::seesWork);
+    SectionPage interactionsSectionPage() {
+        return SectionPage.of(InitiativeSection.FIRMS, 15, "interaction.title", "/interactions")
+                .when(Reader::seesWork);
     }
 
     @Bean
@@ -43,13 +45,15 @@ class FirmsMenu {
     }
 
     @Bean
-    PagePart servicesPart() {
-        return PagePart.of("/needs", 10, "menu.services", "/services").unfolded();
+    SectionPage servicesSectionPage() {
+        return SectionPage.of(InitiativeSection.FIRMS, 25, "menu.services", "/services");
     }
 
     @Bean
-    PagePart referralsPart() {
-        return PagePart.of("/needs", 20, "referral.title", "/referrals").when(Reader::seesWork);
+    SectionPage referralsSectionPage() {
+        return SectionPage.of(InitiativeSection.FIRMS, 27, "referral.title", "/referrals")
+                .when(Reader::seesWork)
+                .rarelyUsed();
     }
 
     @Bean
@@ -59,8 +63,9 @@ class FirmsMenu {
     }
 
     @Bean
-    PagePart networksPart() {
-        return PagePart.of("/encounters", 10, "firm-network.title", "/networks").unfolded();
+    SectionPage networksSectionPage() {
+        return SectionPage.of(InitiativeSection.FIRMS, 35, "firm-network.title", "/networks")
+                .rarelyUsed();
     }
 
     @Bean
@@ -70,21 +75,23 @@ class FirmsMenu {
     }
 
     @Bean
-    PagePart directoryPart() {
-        return PagePart.of("/deals", 10, "search.type.listing", "/directory").when(Reader::seesWork);
-    }
-
-    @Bean
-    PagePart marketsPart() {
-        return PagePart.of("/deals", 20, "business.abroad", "/markets")
-                .unfolded()
+    SectionPage directorySectionPage() {
+        return SectionPage.of(InitiativeSection.FIRMS, 45, "search.type.listing", "/directory")
                 .when(Reader::seesWork)
-                .when(reader -> reader.initiative().hasOperated());
+                .rarelyUsed();
     }
 
     @Bean
-    PagePart commitmentsPart() {
-        return PagePart.of("/funding", 10, "commitment.title", "/commitments");
+    SectionPage marketsSectionPage() {
+        return SectionPage.of(InitiativeSection.FIRMS, 50, "business.abroad", "/markets")
+                .when(Reader::seesWork)
+                .when(reader -> reader.initiative().hasOperated())
+                .rarelyUsed();
+    }
+
+    @Bean
+    SectionPage commitmentsSectionPage() {
+        return SectionPage.of(InitiativeSection.FUNDING, 25, "commitment.title", "/commitments");
     }
 
     @Bean

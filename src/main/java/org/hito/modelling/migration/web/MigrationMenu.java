@@ -1,6 +1,6 @@
 package org.hito.modelling.migration.web;
 
-import org.hito.initiative.PagePart;
+import org.hito.initiative.InitiativeSection;
 import org.hito.initiative.SectionPage;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -12,7 +12,9 @@ import org.springframework.context.annotation.Configuration;
 class MigrationMenu {
 
     @Bean
-    PagePart migrationPart() {
-        return PagePart.of("/diagram", 10, "migration.title", "/migration").when(SectionPage.Reader::seesWork);
+    SectionPage migrationSectionPage() {
+        return SectionPage.of(InitiativeSection.HISTORY, 50, "migration.title", "/migration")
+                .when(SectionPage.Reader::seesWork)
+                .rarelyUsed();
     }
 }

@@ -9,7 +9,8 @@ import org.hito.command.Redirect;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeFrames;
-import org.hito.initiative.PagePart;
+import org.hito.initiative.InitiativeSection;
+import org.hito.initiative.SectionPage;
 import org.hito.platform.BadInput;
 import org.hito.platform.Ids;
 import org.hito.platform.ProblemException;
@@ -60,8 +61,9 @@ class BusinessBasePages {
     }
 
     @Bean
-    static PagePart businessBasePart() {
-        return PagePart.of("/actors", 20, "base.title", "/business-base");
+    static SectionPage businessBaseSectionPage() {
+        return SectionPage.of(InitiativeSection.FIRMS, 70, "base.title", "/business-base")
+                .rarelyUsed();
     }
 
     @Bean

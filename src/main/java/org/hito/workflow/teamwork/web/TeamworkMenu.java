@@ -1,7 +1,6 @@
 package org.hito.workflow.teamwork.web;
 
 import org.hito.initiative.InitiativeSection;
-import org.hito.initiative.PagePart;
 import org.hito.initiative.SectionPage;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -17,7 +16,8 @@ class TeamworkMenu {
     }
 
     @Bean
-    PagePart commentsPart() {
-        return PagePart.of("/history", 10, "comment.list", "/comments").when(SectionPage.Reader::seesWork);
+    SectionPage commentsSectionPage() {
+        return SectionPage.of(InitiativeSection.OVERVIEW, 30, "comment.list", "/comments")
+                .when(SectionPage.Reader::seesWork);
     }
 }
