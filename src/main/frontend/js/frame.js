@@ -27,6 +27,14 @@ document.addEventListener("keydown", (event) => {
   }
 });
 
+document.addEventListener("keydown", (event) => {
+  const menu = document.querySelector(".side-menu:hover");
+  if (event.key === "Escape" && menu) {
+    menu.classList.add("is-dismissed");
+    menu.addEventListener("mouseenter", () => menu.classList.remove("is-dismissed"), { once: true });
+  }
+});
+
 function show(theme) {
   document.cookie = `theme=${theme}; path=/; max-age=31536000; samesite=lax`;
   document.documentElement.dataset.bsTheme = theme;

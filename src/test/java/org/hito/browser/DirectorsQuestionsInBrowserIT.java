@@ -68,7 +68,7 @@ class DirectorsQuestionsInBrowserIT {
             String inCreation = jdbc.queryForObject(
                     "SELECT id::text FROM initiative WHERE demo AND name LIKE 'Turismo%'", String.class);
             click(director, "/initiatives/" + inCreation, "/dossier");
-            director.page.click(".part-links a[href$='/plan']");
+            director.page.click(".side-menu a[href$='/plan']");
             director.page.fill("#plan-days", "15");
             director.press("form:has(#plan-days) button");
             List<String> moves = director.page.locator("#plan-moves tbody th").allInnerTexts();

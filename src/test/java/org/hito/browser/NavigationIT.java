@@ -15,7 +15,6 @@ import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -42,7 +41,7 @@ class NavigationIT {
         assertThat(visitor.links("me-card")).contains("/me").isSubsetOf("/me", "/me/notifications", "/mails");
         List<String> onPhone = visitor.links("fold-section");
 
-        Set<String> onDesktop = follow(visitor, visitor.links("bar-menu"));
+        Set<String> onDesktop = follow(visitor, visitor.links("bar-menu"), "sub-menu");
 
         assertThat(onPhone).containsExactlyInAnyOrderElementsOf(onDesktop);
     }
@@ -54,7 +53,7 @@ class NavigationIT {
         PlainVisitor visitor = visitor(user);
         List<String> sections = visitor.open(initiative).links("sections");
 
-        Set<String> pages = withParts(visitor, follow(visitor, sections));
+        Set<String> pages = follow(visitor, sections, "section-pages");
 
         assertThat(sections).hasSize(7).startsWith(initiative, initiative + "/years");
         assertThat(pages).contains(initiative + "/results", initiative + "/agreement", initiative + "/networks");
@@ -69,20 +68,7 @@ class NavigationIT {
         List<String> sections = visitor.open(initiative).links("sections");
 
         assertThat(sections).hasSize(7).startsWith(initiative, initiative + plan);
-        assertThat(withParts(visitor, follow(visitor, sections))).isNotEmpty().doesNotContain(initiative + "/years");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"director", "professional", "secretary", "auditor", "chair", "advisor1"})
-    void anInitiativeHasAboutTwentyPagesAndAtMostFourInASection(String user) {
-        PlainVisitor visitor = visitor(user);
-        List<Integer> pages = visitor.open(initiative("Energía Eléctrica")).links("sections").stream()
-                .map(section ->
-                        Math.max(1, visitor.open(section).links("sub-menu").size()))
-                .toList();
-
-        assertThat(pages).hasSize(7).allMatch(count -> count <= 4);
-        assertThat(pages.stream().mapToInt(Integer::intValue).sum()).isLessThanOrEqualTo(21);
+        assertThat(follow(visitor, sections, "section-pages")).isNotEmpty().doesNotContain(initiative + "/years");
     }
 
     @Test
@@ -97,10 +83,9 @@ class NavigationIT {
                 """;
         for (String suffix : released.split("\\s+")) {
             check(visitor, initiative + "/" + suffix);
-            assertThat(visitor.links("sub-menu")).as(suffix).isNotEmpty();
-            assertThat(visitor.links("sub-menu").contains(initiative))
+            assertThat(visitor.links("side-menu"))
                     .as(suffix)
-                    .isEqualTo(suffix.equals("todos"));
+                    .contains(initiative + "/" + suffix.replace("enrolments", "actors"));
         }
     }
 
@@ -155,33 +140,13 @@ class NavigationIT {
     }
 
     /** Opens the sections and all pages of their sub-navigation, and returns the links. */
-    private static Set<String> follow(PlainVisitor visitor, List<String> sections) {
+    private static Set<String> follow(PlainVisitor visitor, List<String> sections, String menu) {
         Set<String> opened = new LinkedHashSet<>(sections);
         for (String section : sections) {
             check(visitor, section);
-            for (String page : visitor.links("sub-menu")) {
+            for (String page : visitor.links(menu)) {
                 if (opened.add(page)) {
                     check(visitor, page);
-                }
-            }
-        }
-        return opened;
-    }
-
-    /** Opens the parts of these pages too. A part that shows the initiative's frame must lead back to its page. */
-    private static Set<String> withParts(PlainVisitor visitor, Set<String> pages) {
-        Set<String> opened = new LinkedHashSet<>(pages);
-        for (String page : pages) {
-            List<String> parts = visitor.open(page).links("part-links");
-            assertThat(visitor.links("page-parts")).as(page).isEqualTo(parts);
-            for (String part : parts) {
-                assertThat(opened.add(part)).as("%s has one home", part).isTrue();
-                check(visitor, part);
-                if (!visitor.links("sections").isEmpty()) {
-                    assertThat(visitor.links("page-parts"))
-                            .as(part)
-                            .startsWith(page)
-                            .doesNotContain(part);
                 }
             }
         }

@@ -112,7 +112,6 @@ final class PlainVisitor {
                 .filter(it -> "page".equals(it.getAttributeValue("id")))
                 .flatMap(it -> it.getChildrenOfType(Element.class).stream())
                 .filter(it -> !List.of("header", "nav").contains(it.getElementName()))
-                .filter(it -> !"page-parts".equals(it.getAttributeValue("class")))
                 .map(PlainVisitor::text)
                 .collect(Collectors.joining());
     }
