@@ -60,7 +60,7 @@ public final class MappedSheet {
         this.schema = schema;
         this.answers = answers;
         this.keyPrefix = keyPrefix;
-        List<@Nullable String> proposal = schema.proposeColumns(target, sheet, answers);
+        List<@Nullable String> proposal = schema.proposeColumns(target, sheet, ownColumnAnswers());
         List<String> proposed =
                 proposal.stream().map(it -> Objects.toString(it, "")).toList();
         List<String> given = answers.columns().orElse(proposed);
@@ -75,6 +75,18 @@ public final class MappedSheet {
         for (int column = 0; column < keys.size(); column++) {
             assign(column, keys.get(column));
         }
+    }
+
+    /** The answers as if this sheet were the only one, without those about the columns of the others. */
+    private Answers ownColumnAnswers() {
+        Map<String, String> own = new HashMap<>();
+        for (int column = 0; column < sheet.header().size(); column++) {
+            String answer = answers.get(columnKey(column));
+            if (answer != null) {
+                own.put("column." + Sheet.letter(column), answer);
+            }
+        }
+        return answers.only(it -> !it.startsWith("column.")).with(new Answers(own));
     }
 
     private void assign(int column, String field) {

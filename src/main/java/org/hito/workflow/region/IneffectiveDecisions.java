@@ -70,12 +70,8 @@ final class IneffectiveDecisions {
     /** A review's decision that another step overwrites before anything reads it, or that approves when it is left empty. */
     Optional<ModelFault> ofReview(FlowNode step) {
         Node review = index.node(step.getId());
-        return reviews.variables().setBy(review.id()).stream()
-                .filter(it -> reviews.isRequest()
-                        && reviews.isReview(review.id())
-                        && !MemberStep.is(step)
-                        && !it.values().isEmpty()
-                        && !reviews.edits(step).containsKey(it.name()))
+        return reviews.decisions(step)
+                .filter(it -> reviews.isRequest() && !MemberStep.is(step))
                 .flatMap(decision -> unread(review, decision.name(), askingAgain(review, decision.name()))
                         .map(it -> paths.notice("bypass-ignored", review, review.id(), it))
                         .or(() -> Optional.of(decision)
