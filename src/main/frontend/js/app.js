@@ -18,6 +18,7 @@ import "./filters.js";
 import "./passkey.js";
 import "./pictures.js";
 import "./refresh.js";
+import "./row-edit.js";
 import "./search.js";
 import "./steps.js";
 import { csrf } from "./csrf.js";

@@ -17,7 +17,7 @@ document.addEventListener("submit", async (event) => {
   }
 }, true);
 
-function agreed(question) {
+export function agreed(question) {
   const dialog = document.getElementById("ask");
   dialog.querySelector("#ask-text").textContent = question;
   dialog.returnValue = "no";

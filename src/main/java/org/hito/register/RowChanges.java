@@ -185,7 +185,7 @@ class RowChanges {
         String title = title(store.find(table, described, row.id()).orElseThrow());
         AuditEntry entry = amendments
                 .correction(declared, row.stream(), row.id(), before, after)
-                .with("grounds", grounds)
+                .with("grounds", grounds.isEmpty() ? null : grounds)
                 .evidence(evidence);
         auditLog.record(
                 title.equals(title(row))

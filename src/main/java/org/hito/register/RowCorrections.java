@@ -67,6 +67,7 @@ public final class RowCorrections implements Correctable<StoredRow> {
     private Function<StoredRow, Permission> writers =
             row -> Permission.granted().unless(true, () -> new NotAllowed("problem.record-not-correctable"));
     private Function<StoredRow, Permission> correctors = row -> Permission.granted();
+    private boolean needsGrounds = true;
     private @Nullable String formId;
     private Function<StoredRow, FormPrefill> prefill = row -> FormPrefill.NONE;
     private Rules rules = (stored, answers) -> List.of();
@@ -145,6 +146,12 @@ public final class RowCorrections implements Correctable<StoredRow> {
             String[] names = key.split("=", 2);
             fields.map(names[0], names.length == 2 ? names[1] : JdbcUtils.convertPropertyNameToUnderscoreName(key));
         }
+        return this;
+    }
+
+    /** A correction needs no reason. An annulment still does. */
+    public RowCorrections correctedWithoutGrounds() {
+        needsGrounds = false;
         return this;
     }
 
@@ -319,6 +326,11 @@ public final class RowCorrections implements Correctable<StoredRow> {
     @Override
     public ChangeLog changes(StoredRow row) {
         return changes.get().log(name, row);
+    }
+
+    @Override
+    public boolean needsGrounds() {
+        return needsGrounds;
     }
 
     @Override

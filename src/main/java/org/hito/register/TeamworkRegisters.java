@@ -34,6 +34,7 @@ class TeamworkRegisters {
                 .writableBy(row -> teamwork.commentAnnulment(row.initiative(), row.id("author")))
                 .correctableBy(row -> teamwork.commentCorrection(row.id("author")))
                 .form("edit-comment", "text")
+                .correctedWithoutGrounds()
                 .afterChange(row -> teamwork.commentChanged(row.text("subject_kind"), row.id("subject")));
     }
 }

@@ -165,7 +165,9 @@ class EveryRecordTypeTest {
 
     private String correct(UUID user, String type, String entered, RecordSample.Mistake mistake) {
         String path = "/records/" + type + "/" + entered + "/correct";
-        assertThat(read(user, path)).contains("correctionGrounds");
+        assertThat(read(user, path).contains("correctionGrounds"))
+                .as("asks for a reason")
+                .isEqualTo(!type.equals("comment"));
         String answer = send(200, user, path, Map.of("data", mistake.correction(), "grounds", GROUNDS));
         String id = JsonPath.read(answer, "$.id");
         assertThat(read(user, "/records/" + type + "/" + id)).contains(mistake.right());

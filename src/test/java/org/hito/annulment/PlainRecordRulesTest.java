@@ -57,13 +57,13 @@ class PlainRecordRulesTest {
         scene.correct(403, "comment", comment, "text", "Mañana");
         scene.api.call(403, colleague, "POST /api" + path + "/annul", GROUNDS);
         assertThat(scene.page(path)).contains(path + "/annul").doesNotContain(path + "/correct");
-        assertThat(scene.page("/todos/" + todo)).contains(path);
+        assertThat(scene.page("/todos/" + todo)).contains(path).doesNotContain(path + "/correct");
         assertThat(scene.api.page(colleague, "/todos/" + todo)).doesNotContain(path);
+        scene.api.call(200, author, "POST /api" + path + "/correct", Map.of("data", Map.of("text", "Mañana")));
+        assertThat(scene.page(path)).contains("Hoy", "Mañana");
+        scene.api.call(422, author, "POST /api" + path + "/annul", Map.of());
         scene.api.call(
-                200,
-                author,
-                "POST /api" + path + "/correct",
-                Map.of("data", Map.of("text", "Mañana"), "grounds", "Errata"));
+                422, author, "POST /api/records/todo/" + todo + "/correct", Map.of("data", Map.of("title", "Pagar")));
 
         assertThat(scene.annul(409, "todo", todo).toString()).contains(path);
         scene.annul(200, "comment", comment);

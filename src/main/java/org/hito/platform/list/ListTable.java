@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.hito.platform.AsOfTime;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the headings and the rows of a list's table. */
@@ -57,6 +58,7 @@ final class ListTable<T> {
         return new ListView.Row<>(
                 row,
                 selection && id != null && list.selectable.test(row) ? id.toString() : null,
+                list.writable && AsOfTime.read() == null ? list.editPath.apply(row) : null,
                 cell(0, row, page),
                 IntStream.range(1, columns.size())
                         .mapToObj(it -> cell(it, row, null))

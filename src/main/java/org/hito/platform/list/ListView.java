@@ -37,8 +37,11 @@ public record ListView<T>(
      */
     public record Heading(String text, boolean numeric, @Nullable String path, @Nullable String order) {}
 
-    /** @param id null if the row cannot be selected */
-    public record Row<T>(T item, @Nullable String id, Cell title, List<Cell> cells) {}
+    /**
+     * @param id null if the row cannot be selected
+     * @param editPath null if it cannot be edited
+     */
+    public record Row<T>(T item, @Nullable String id, @Nullable String editPath, Cell title, List<Cell> cells) {}
 
     /** @param template with {@code fragment}, draws the cell instead, or adds to a title */
     public record Cell(
@@ -72,6 +75,10 @@ public record ListView<T>(
     /** Whether the list has no rows at all, as opposed to none that match. */
     public boolean isBlank() {
         return rows.isEmpty() && form.active() == 0 && firstPath == null;
+    }
+
+    public boolean isEditable() {
+        return rows.stream().anyMatch(it -> it.editPath() != null);
     }
 
     public List<T> items() {

@@ -35,6 +35,7 @@ public final class RecordList<T> {
     ListView.Empty empty = new ListView.Empty(null, "list.none", null);
     Predicate<T> selectable = row -> true;
     Predicate<T> exportedRows = row -> true;
+    Function<T, @Nullable String> editPath = row -> null;
 
     @Nullable
     Function<T, ? extends @Nullable Object> id;
@@ -147,9 +148,15 @@ public final class RecordList<T> {
         return this;
     }
 
-    /** Whether to offer bulk actions. This only shows buttons: each command checks its own permission. */
+    /** Whether to offer bulk actions and editing. This only shows buttons: each command checks its own permission. */
     public RecordList<T> writable(boolean mayWrite) {
         writable = mayWrite;
+        return this;
+    }
+
+    /** Gives each row of a {@link #writable} list a link that opens the form at this path in place. Null means no link. */
+    public RecordList<T> editable(Function<T, @Nullable String> path) {
+        editPath = path;
         return this;
     }
 

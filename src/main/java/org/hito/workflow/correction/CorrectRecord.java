@@ -110,7 +110,7 @@ public class CorrectRecord
     public CorrectionForm form(AnnullableRecord subject) {
         permission(subject).require();
         Stored<?> stored = subject.apply(Stored::of);
-        return new CorrectionForm(askingGrounds(stored.form()), stored.initiative());
+        return new CorrectionForm(askingGrounds(stored, stored.form()), stored.initiative());
     }
 
     /** The record's form with its stored values, for any reader of the record. Empty if it cannot be corrected. */
@@ -129,7 +129,9 @@ public class CorrectRecord
         FormField.flatten(form.schema().fields()).stream()
                 .filter(it -> it.hasKey() && !it.readonly() && !data.has(it.key()))
                 .forEach(it -> data.putNull(it.key()));
-        return new RecordCorrection(data, data.remove(GROUNDS).asString(""));
+        String grounds = data.path(GROUNDS).asString("");
+        data.remove(GROUNDS);
+        return new RecordCorrection(data, grounds);
     }
 
     /** The page's name for the field {@code grounds}. */
@@ -139,20 +141,25 @@ public class CorrectRecord
 
     @Override
     public CorrectedRecord execute(AnnullableRecord subject, RecordCorrection input, InputCheck check) {
-        String grounds = check.grounds(input.grounds());
+        Stored<?> stored = subject.apply(Stored::of);
+        String grounds = stored.type().needsGrounds()
+                ? check.grounds(input.grounds())
+                : Objects.requireNonNullElse(check.optionalGrounds(input.grounds()), "");
         ObjectNode changes = Objects.requireNonNullElseGet(input.data(), JsonNodeFactory.instance::objectNode);
         if (changes.isEmpty()) {
             check.add(FieldError.of("data", "required"));
         }
         check.validate();
-        Stored<?> stored = subject.apply(Stored::of);
         TaskForms.PreparedForm form = stored.form();
         ObjectNode data = stored.overlay(form, changes);
-        StaleForm.reject(askingGrounds(form), data.deepCopy().put(GROUNDS, grounds), null);
+        StaleForm.reject(askingGrounds(stored, form), data.deepCopy().put(GROUNDS, grounds), null);
         return stored.correct(forms.input(form, data, stored.initiative()), grounds);
     }
 
-    private TaskForms.PreparedForm askingGrounds(TaskForms.PreparedForm form) {
+    private TaskForms.PreparedForm askingGrounds(Stored<?> stored, TaskForms.PreparedForm form) {
+        if (!stored.type().needsGrounds()) {
+            return form;
+        }
         return form.asking(new FormSchema.ExtraQuestion(GROUNDS, text("part"), text("grounds"), text("help")));
     }
 

@@ -34,6 +34,11 @@ public interface Correctable<R> extends Annullable<R> {
         return new Submitted(correct(record, input, grounds), null);
     }
 
+    /** If false, the page asks for no reason, and the grounds of a correction may be empty. */
+    default boolean needsGrounds() {
+        return true;
+    }
+
     /** Other names that the API accepts for fields of the form. */
     default Map<String, String> aliases(R record) {
         return Map.of();

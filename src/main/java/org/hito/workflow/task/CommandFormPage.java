@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.hito.command.Confirmation;
 import org.hito.command.FormVersion;
+import org.hito.command.UnconfirmedWarnings;
 import org.hito.form.FieldError;
 import org.hito.form.FormDataValidator;
 import org.hito.form.FormInvalid;
@@ -245,6 +246,9 @@ public class CommandFormPage {
             }
             ObjectNode data = browser.decode(preparedForm.schema(), typed, preparedForm.initial());
             return handleButton(pageLayout, preparedForm, typed, data, question, act, model);
+        } catch (UnconfirmedWarnings unconfirmed) {
+            // The form asks beside its fields, so a confirmation page would ask twice.
+            return edited(pageLayout, preparedForm, typed, List.of(), model);
         } catch (StaleForm stale) {
             answer(request, HttpStatus.CONFLICT);
             return merged(pageLayout, stale.merge(), model);

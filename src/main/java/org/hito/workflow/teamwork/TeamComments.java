@@ -92,6 +92,10 @@ public class TeamComments implements SubjectLoader<CommentSubject> {
         return colleagues.permission(initiative).isGranted();
     }
 
+    public boolean isOwn(TeamComment comment) {
+        return comment.author().equals(currentUser.person());
+    }
+
     /** Whether the current user is the author of a comment or the director of its initiative. */
     public boolean mayAnnul(UUID initiative, UUID author) {
         UUID me = currentUser.person();

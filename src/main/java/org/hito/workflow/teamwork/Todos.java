@@ -3,6 +3,7 @@ package org.hito.workflow.teamwork;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.form.FormOption;
@@ -71,11 +72,14 @@ public class Todos implements SubjectLoader<Todo> {
     }
 
     /** The assignee, the creator and the director may change a to-do. */
-    Permission permission(Todo todo) {
+    public Predicate<Todo> changeableIn(UUID initiative) {
         UUID me = currentUser.person();
-        boolean involved = me.equals(todo.assignee())
-                || me.equals(todo.createdBy())
-                || team.of(todo.initiative()).contains(new Team.Member(todo.initiative(), me, TeamRole.DIRECTOR));
+        boolean directs = team.of(initiative).contains(new Team.Member(initiative, me, TeamRole.DIRECTOR));
+        return todo -> directs || me.equals(todo.assignee()) || me.equals(todo.createdBy());
+    }
+
+    Permission permission(Todo todo) {
+        boolean involved = changeableIn(todo.initiative()).test(todo);
         return colleagues
                 .permission(todo.initiative())
                 .unless(!involved, () -> new NotAllowed("problem.todo-not-yours"));

@@ -118,6 +118,7 @@ class NeedPages {
                 .pageOnly();
         return list.filter(PageFilter.hidden("firm"))
                 .records("need", initiative, Need::id)
+                .editable(it -> "/records/need/" + it.id() + "/correct")
                 .empty("heart-handshake", "business.needs.none", "business.needs.none.text");
     }
 

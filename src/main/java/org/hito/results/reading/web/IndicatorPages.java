@@ -121,6 +121,7 @@ class IndicatorPages {
         list.text("source", IndicatorValueRow::source).drawnBy("results/indicator :: source");
         list.text("indicator", it -> indicator.name()).exportOnly();
         return list.records("measurement", indicator.initiative(), IndicatorValueRow::id)
+                .editable(it -> it.id() == null ? null : "/records/measurement/" + it.id() + "/correct")
                 .exportedRows(it -> it.id() != null);
     }
 

@@ -42,6 +42,7 @@ class TeamCommentPages {
         list.records("comment", initiative, TeamComment::id)
                 .writable(comments.mayWrite(initiative))
                 .selectable(it -> comments.mayAnnul(initiative, it.author()))
+                .editable(it -> comments.isOwn(it) ? "/records/comment/" + it.id() + "/correct" : null)
                 .empty("comment.none")
                 .addTo(model);
         return "workflow/comments";

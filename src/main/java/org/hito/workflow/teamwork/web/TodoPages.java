@@ -3,6 +3,7 @@ package org.hito.workflow.teamwork.web;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.hito.audit.record.RecordLookup;
 import org.hito.command.BulkCommands;
 import org.hito.command.Commands;
@@ -79,6 +80,7 @@ class TodoPages {
                         called));
         list(todos.createdByMe(), true)
                 .action("todo.complete", "/todos/complete")
+                .editable(it -> it.path() + "/edit")
                 .writable(true)
                 .addTo(model);
         return "workflow/todos-created";
@@ -92,7 +94,9 @@ class TodoPages {
         model.addAttribute("initiative", frames.of(initiative));
         boolean mayAdd = commands.permits(AddTodo.class, initiative);
         model.addAttribute("mayAdd", mayAdd);
+        Predicate<Todo> changeable = todos.changeableIn(initiative.id());
         list.records("todo", initiative.id(), Todo::id)
+                .editable(it -> !done && changeable.test(it) ? it.path() + "/edit" : null)
                 .action(done ? "todo.reopen" : "todo.complete", done ? "/todos/reopen" : "/todos/complete")
                 .writable(mayAdd)
                 .addTo(model);
