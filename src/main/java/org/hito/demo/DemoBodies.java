@@ -27,6 +27,7 @@ import org.hito.demo.DemoStory.SeatStory;
 import org.hito.demo.DemoStory.SubstituteStory;
 import org.hito.identity.community.CommunitySettingEditor;
 import org.hito.organisation.enrolment.RegionSetting;
+import org.hito.platform.CommunityProfile;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Profile;
 import org.springframework.core.io.ClassPathResource;
@@ -59,6 +60,11 @@ class DemoBodies {
         List<Action> all = new ArrayList<>();
         all.add(new Action(ADMIN, councilStory.founded(), () -> {
             setRegion();
+            settings.change(Map.of(
+                    CommunityProfile.PAYMENT_INSTRUCTIONS,
+                    "Transfiera a la cuenta de ahorros 000-123456-00 del Banco Ejemplo, con su NIT como referencia.",
+                    CommunityProfile.FIRM_HELPDESK,
+                    "604 555 0100 · empresas@demo.example"));
             add(BodyKind.PROMOTER_COUNCIL, councilStory, null);
         }));
         councilStory.seats().forEach(it -> {

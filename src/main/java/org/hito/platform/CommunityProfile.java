@@ -19,6 +19,8 @@ public class CommunityProfile {
     public static final String TERRITORY = "TERRITORY";
     public static final String LOGO = "LOGO";
     public static final String COLOUR = "COLOUR";
+    public static final String PAYMENT_INSTRUCTIONS = "PAYMENT_INSTRUCTIONS";
+    public static final String FIRM_HELPDESK = "FIRM_HELPDESK";
     public static final String ZONE = "TIME_ZONE";
     /** Code of the country whose holidays count, or {@link #NO_COUNTRY}. */
     public static final String HOLIDAYS = "HOLIDAYS";

@@ -119,7 +119,7 @@ class TradeMissionInBrowserIT {
                             .choose("purpose", "PARTICIPATION")
                             .choose("obtained", "IN_WRITING")
                             .fill("consentedOn", today().toString())
-                            .tickAll(),
+                            .tick("consented", "true"),
                     "complete");
             assertThat(recording.errors()).isEmpty();
         }

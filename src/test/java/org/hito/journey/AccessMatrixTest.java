@@ -66,6 +66,8 @@ class AccessMatrixTest {
             "GET /firm/questions/{id}",
             "POST /firm/questions/{id}",
             "GET /api/firm",
+            "POST /firm/consents/withdraw",
+            "POST /api/firm/consents/withdraw",
             "POST /api/firm/initiatives/{id}/needs",
             "POST /api/firm/questions/{id}/answer",
             "GET /me",

@@ -14,6 +14,7 @@ import org.hito.council.round.Round;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeList;
 import org.hito.platform.CommunityCalendar;
+import org.hito.platform.SearchPatterns;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -82,7 +83,7 @@ public class GlobalSearch {
      * @param limit the most results in a group
      */
     public Results find(String text, String only, int limit) {
-        Results exact = asTyped(text, only, limit);
+        Results exact = inAnyLegalForm(text, only, limit);
         if (!exact.groups().isEmpty()) {
             return exact;
         }
@@ -91,6 +92,14 @@ public class GlobalSearch {
                         exact.found(), asTyped(corrected, only, limit).groups(), corrected))
                 .filter(it -> !it.groups().isEmpty())
                 .orElse(exact);
+    }
+
+    /** "Andina SAS" also finds "Andina S.A.S.", unless an organisation is written as it was typed. */
+    private Results inAnyLegalForm(String text, String only, int limit) {
+        Results exact = asTyped(text, only, limit);
+        String name = SearchPatterns.withoutLegalForm(text);
+        boolean found = exact.groups().stream().anyMatch(it -> it.type().equals("organisation"));
+        return found || name.equals(SearchPatterns.plain(text)) ? exact : asTyped(name, only, limit);
     }
 
     /** The correction comes only from texts that the user may read, so it reveals nothing about other records. */

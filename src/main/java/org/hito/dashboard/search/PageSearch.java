@@ -18,6 +18,7 @@ import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.InitiativeList;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.SectionPage;
+import org.hito.organisation.register.Organisations;
 import org.hito.platform.web.MainMenu;
 import org.hito.platform.web.PageLayout;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +45,7 @@ class PageSearch {
     private final InitiativeAccess access;
     private final RoundAccess rounds;
     private final MessageSource messages;
+    private final Organisations organisations;
 
     PageSearch(
             PageLayout pageLayout,
@@ -52,7 +54,8 @@ class PageSearch {
             Initiatives initiatives,
             InitiativeAccess access,
             RoundAccess rounds,
-            MessageSource messages) {
+            MessageSource messages,
+            Organisations organisations) {
         this.pageLayout = pageLayout;
         this.destinations = destinations;
         this.list = list;
@@ -60,10 +63,15 @@ class PageSearch {
         this.access = access;
         this.rounds = rounds;
         this.messages = messages;
+        this.organisations = organisations;
     }
 
     Stream<SearchHit> find(SearchTerms terms) {
-        return Stream.of(matching(mainMenu(), terms), ofInitiatives(terms), matching(help(), terms))
+        return Stream.of(
+                        matching(imports(), terms),
+                        matching(mainMenu(), terms),
+                        ofInitiatives(terms),
+                        matching(help(), terms))
                 .flatMap(Function.identity());
     }
 
@@ -85,6 +93,12 @@ class PageSearch {
                         new Page("platform.me", "platform.me", "/me"), new Page("help.title", "help.title", "/help")));
     }
 
+    private Stream<Page> imports() {
+        return organisations.permission().isGranted()
+                ? Stream.of(new Page("search.page.import-firms", "MenuSection.FIRMS", "/actors/imports"))
+                : Stream.empty();
+    }
+
     private static Stream<Page> help() {
         return Stream.of(Guide.values()).flatMap(guide -> guide.topics().stream()
                 .map(topic -> new Page(
@@ -94,7 +108,8 @@ class PageSearch {
     }
 
     private Stream<SearchHit> matching(Stream<Page> pages, SearchTerms terms) {
-        return pages.filter(it -> terms.isSpecific() && terms.matches(text(it.label()) + " " + text(it.section())))
+        return pages.filter(
+                        it -> terms.isSpecific() && terms.matches(withKeywords(it.label()) + " " + text(it.section())))
                 .map(it -> hit(it.label(), it.url(), null, text(it.section())));
     }
 
@@ -139,7 +154,13 @@ class PageSearch {
 
     /** A page is also found by its section. */
     private String name(SectionPage page) {
-        return text(page.label()) + " " + text("InitiativeSection." + page.section());
+        return withKeywords(page.label()) + " " + text("InitiativeSection." + page.section());
+    }
+
+    /** The optional message {@code search.keywords.<label>} has other words for what people do on a page. */
+    private String withKeywords(String label) {
+        return text(label) + " "
+                + messages.getMessage("search.keywords." + label, null, "", LocaleContextHolder.getLocale());
     }
 
     private SearchHit hit(String label, String url, @Nullable UUID initiative, String place) {

@@ -16,6 +16,7 @@ import org.hito.initiative.Exclusion;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.UserAccessScope;
 import org.hito.platform.CommunityCalendar;
+import org.hito.platform.PhoneNumbers;
 import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
 import org.hito.platform.SearchPatterns;
@@ -69,9 +70,8 @@ class RecordSearch {
         if (terms.words().isEmpty()) {
             return List.of();
         }
-        SearchTerms taxId = SearchTerms.ofTaxIdOrName(typed);
-        Function<Field, SearchTerms> termsOf =
-                it -> (it.text().contains(".tax_id") ? taxId : terms).withoutTypeName(label(it));
+
+        Function<Field, SearchTerms> termsOf = it -> termsFor(it, typed, terms).withoutTypeName(label(it));
         Collection<Field> containing =
                 terms.isSpecific() ? fields.containing(terms.indexPatterns().subList(0, 1)) : fields.all();
         List<Field> chosen = ofType(only)
@@ -83,6 +83,14 @@ class RecordSearch {
                 limit,
                 (field, scope) ->
                         select(field, field.search().title(), matches(field, termsOf.apply(field), scope), scope));
+    }
+
+    /** Tax ids and phone numbers are compared by their digits. */
+    private static SearchTerms termsFor(Field field, String typed, SearchTerms words) {
+        if (field.text().contains("'phone'")) {
+            return PhoneNumbers.digits(typed).map(SearchTerms::of).orElse(words);
+        }
+        return field.text().contains(".tax_id") ? SearchTerms.ofTaxIdOrName(typed) : words;
     }
 
     /** The texts of readable records that match except for a typo. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.hito.initiative.ClosureOutcomes;
@@ -24,7 +25,7 @@ import org.springframework.stereotype.Component;
 /** Shows on a firm's page what it has paid and what it owes for services. */
 @Component
 @Order(3)
-class ChargesOfFirm implements OrganisationProfileSource {
+public class ChargesOfFirm implements OrganisationProfileSource {
 
     private final ChargeTable table;
     private final ClosureOutcomes settled;
@@ -76,12 +77,24 @@ class ChargesOfFirm implements OrganisationProfileSource {
                 : OrganisationProfileSource.super.summary(section);
     }
 
+    /** What a firm still has to pay, for its own users. */
+    public List<Line> debtsOfItself(UUID firm) {
+        return table.ofFirm(firm).stream()
+                .filter(ChargesOfFirm::isOwed)
+                .map(it -> line(it, null))
+                .toList();
+    }
+
+    private static boolean isOwed(Charge charge) {
+        return !charge.settled() && !charge.writtenOff();
+    }
+
     private Optional<Section> section(List<Charge> all, String title, Function<Charge, Line> line) {
         if (all.isEmpty()) {
             return Optional.empty();
         }
         Map<String, BigDecimal> due = all.stream()
-                .filter(it -> !it.settled() && !it.writtenOff())
+                .filter(ChargesOfFirm::isOwed)
                 .collect(Collectors.groupingBy(
                         Charge::currency,
                         TreeMap::new,

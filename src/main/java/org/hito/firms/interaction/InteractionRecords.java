@@ -1,8 +1,10 @@
 package org.hito.firms.interaction;
 
 import java.time.LocalDate;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.hito.audit.record.PageContent;
 import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
@@ -11,6 +13,7 @@ import org.hito.audit.record.Searchable;
 import org.hito.form.FieldError;
 import org.hito.form.FormOption;
 import org.hito.initiative.TeamAccess;
+import org.hito.organisation.register.Organisations;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.RegisteredParticipant;
 import org.hito.register.Register;
@@ -50,14 +53,18 @@ class InteractionRecords implements RecordDeclaration {
     /** {@link RecordInteraction} adds the records. */
     @Bean
     static Register<Interaction> interactionRegister(
-            Registers registers, TeamAccess team, ParticipantRegister participants, FollowUps followUps) {
+            Registers registers,
+            TeamAccess team,
+            ParticipantRegister participants,
+            Organisations organisations,
+            FollowUps followUps) {
         return registers
                 .of(TYPE, Interaction.class)
                 .selecting("(SELECT name FROM organisation_view WHERE id = it.organisation) AS firm")
                 .selecting("(SELECT display_name FROM person_view WHERE id = it.person) AS person_name")
                 .writableBy(row -> team.memberPermission(row.initiative()))
                 .form("record-interaction", RECORDED, "firm=organisation")
-                .prefilledBy(row -> options(participants.of(row.initiative())))
+                .prefilledBy(row -> options(participants.of(row.initiative()), organisations.options()))
                 .checkedBy((row, answers) -> checkFollowUp(answers))
                 .with(hooks -> hooks.announcedBy((row, columns, grounds) -> followUps.moveWith(row, columns)))
                 .listedOn("/actors/{it.organisation}")
@@ -67,14 +74,16 @@ class InteractionRecords implements RecordDeclaration {
                 .api("interaction", "List or search the visits and calls to firms, the newest first");
     }
 
-    /** A team also visits institutions, and firms that it has not admitted yet. */
-    private static FormPrefill options(List<RegisteredParticipant> participants) {
-        List<FormOption> firms = participants.stream()
-                .map(it ->
-                        new FormOption(it.organisation().toString(), it.actor().name()))
-                .distinct()
-                .toList();
-        return new FormPrefill(null, Map.of("firms", firms));
+    /** A team also visits institutions, and firms that have not joined. Its participants come first. */
+    private static FormPrefill options(List<RegisteredParticipant> participants, List<FormOption> registered) {
+        Map<String, FormOption> firms = new LinkedHashMap<>();
+        Stream.concat(
+                        participants.stream()
+                                .map(it -> new FormOption(
+                                        it.organisation().toString(), it.actor().name())),
+                        registered.stream())
+                .forEach(it -> firms.putIfAbsent(it.value(), it));
+        return new FormPrefill(null, Map.of("firms", List.copyOf(firms.values())));
     }
 
     private static List<FieldError> checkFollowUp(Answers answers) {

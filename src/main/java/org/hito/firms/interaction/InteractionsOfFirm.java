@@ -2,9 +2,9 @@ package org.hito.firms.interaction;
 
 import java.time.LocalDate;
 import java.util.List;
-import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.RecordAccess;
+import org.hito.organisation.contact.RecordingTeams.RecordingTeam;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.OrganisationProfileSource;
 import org.hito.organisation.register.Organisations;
@@ -12,6 +12,7 @@ import org.hito.organisation.register.TimelineEntry;
 import org.hito.organisation.register.TimelineKind;
 import org.hito.platform.CommunityCalendar;
 import org.hito.register.Register;
+import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;
@@ -22,8 +23,8 @@ import org.springframework.stereotype.Component;
 @Order(0)
 public class InteractionsOfFirm implements OrganisationProfileSource {
 
-    /** @param initiatives those of the firm in which the current user may record */
-    public record QuickForm(List<Initiative> initiatives, List<InteractionKind> kinds, LocalDate today) {}
+    /** @param initiatives those for which the current user may record */
+    public record QuickForm(List<RecordingTeam> initiatives, List<InteractionKind> kinds, LocalDate today) {}
 
     private final Register<Interaction> interactions;
     private final Organisations organisations;
@@ -55,13 +56,17 @@ public class InteractionsOfFirm implements OrganisationProfileSource {
                 .toList();
     }
 
-    /** For the fragment {@code organisation/interaction :: quick-form}. */
-    public QuickForm quickForm(Organisation organisation) {
-        List<Initiative> writable = organisations.initiatives(organisation).stream()
+    /** For the fragment {@code organisation/interaction :: quick-form}. It offers the user's other teams if the firm has joined none. */
+    public QuickForm quickForm(Organisation organisation, @Nullable List<RecordingTeam> otherTeams) {
+        List<RecordingTeam> writable = organisations.initiatives(organisation).stream()
                 .filter(it -> access.sight(it) == InitiativeAccess.Sight.TEAM
                         && it.status().work().isGranted())
+                .map(it -> new RecordingTeam(it.id(), it.name()))
                 .toList();
-        return new QuickForm(writable, List.of(InteractionKind.values()), calendar.today());
+        return new QuickForm(
+                writable.isEmpty() && otherTeams != null ? otherTeams : writable,
+                List.of(InteractionKind.values()),
+                calendar.today());
     }
 
     private TimelineEntry entry(Interaction it) {

@@ -6,6 +6,8 @@ import org.hito.firms.need.RecordNeed;
 import org.hito.firms.question.FirmAnswerLinks;
 import org.hito.identity.People;
 import org.hito.initiative.Initiative;
+import org.hito.organisation.contact.Contact;
+import org.hito.organisation.contact.ReachableContacts;
 import org.hito.organisation.overview.FirmProfile;
 import org.hito.organisation.overview.FirmProfiles;
 import org.hito.organisation.register.Organisation;
@@ -30,6 +32,7 @@ public class OwnFirm {
     private final TaskForms taskForms;
     private final DeployedForms deployed;
     private final JsonMapper json;
+    private final ReachableContacts contacts;
 
     OwnFirm(
             People people,
@@ -40,7 +43,8 @@ public class OwnFirm {
             RecordNeed needs,
             TaskForms taskForms,
             DeployedForms deployed,
-            JsonMapper json) {
+            JsonMapper json,
+            ReachableContacts contacts) {
         this.people = people;
         this.organisations = organisations;
         this.profiles = profiles;
@@ -50,6 +54,7 @@ public class OwnFirm {
         this.taskForms = taskForms;
         this.deployed = deployed;
         this.json = json;
+        this.contacts = contacts;
     }
 
     public Organisation get() {
@@ -62,6 +67,11 @@ public class OwnFirm {
             throw new NotFound("problem.not-found");
         }
         return firm;
+    }
+
+    /** Returns the current user's own valid consents, and never those of colleagues. */
+    public List<Contact> consents() {
+        return contacts.consentsOfAccount(people.current().id(), id());
     }
 
     public FirmProfile profile() {

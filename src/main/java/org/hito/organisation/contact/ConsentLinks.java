@@ -56,10 +56,10 @@ public class ConsentLinks {
 
     /** Withdraws the consent. Repeating this changes nothing. */
     @Transactional
-    public void withdraw(String secret) {
+    public void withdraw(String secret, boolean allPurposes) {
         UUID contact = contactOf(secret).id();
         currentUser.as(ActingUser.PROCESS, () -> {
-            contacts.withdrawConsent(contact);
+            contacts.withdrawConsents(contact, allPurposes);
             return contact;
         });
     }

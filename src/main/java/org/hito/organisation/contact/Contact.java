@@ -6,7 +6,6 @@ import java.util.UUID;
 import org.hito.platform.DataController;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSourceResolvable;
-import org.springframework.context.support.DefaultMessageSourceResolvable;
 
 /**
  * A contact person of an organisation, with their consent.
@@ -16,6 +15,10 @@ import org.springframework.context.support.DefaultMessageSourceResolvable;
  * @param commitment the salted hash of the person's data in the audit log
  * @param account the person's account for the organisation, if any; it ends with the consent
  * @param controller the data controller that the consent text named at the time, or null
+ * @param recordedFor the initiative that recorded it while the organisation was outside, or null
+ * @param teamName the name of that initiative in the consent text
+ * @param restrictedTo the same initiative until the organisation joins it; only its team reads the contact
+ * @param personKey equal for the contacts of one person, who has one for each purpose
  */
 public record Contact(
         UUID id,
@@ -31,21 +34,28 @@ public record Contact(
         @Nullable Instant withdrawnAt,
         @Nullable Instant erasedAt,
         @Nullable UUID account,
-        @Nullable DataController controller) {
+        @Nullable DataController controller,
+        @Nullable UUID recordedFor,
+        @Nullable String teamName,
+        @Nullable UUID restrictedTo,
+        String personKey) {
 
-    /** The second version of the consent text names the controller, so it is used once the controller is set. */
-    static int textVersion(@Nullable DataController controller) {
-        return controller == null ? 1 : 2;
+    ConsentTerms terms() {
+        return new ConsentTerms(textVersion, controller, recordedFor, teamName);
     }
 
-    static MessageSourceResolvable text(int version, @Nullable DataController controller) {
-        return new DefaultMessageSourceResolvable(
-                new String[] {"actor.consent." + version}, controller == null ? new Object[0] : controller.arguments());
+    public boolean isActive() {
+        return status() == Status.ACTIVE;
+    }
+
+    /** Whether Hito may write to the person for this purpose. */
+    public boolean acceptsMail() {
+        return person != null && !person.mail().isEmpty() && restrictedTo == null;
     }
 
     /** The text that the person agreed to. */
     public MessageSourceResolvable text() {
-        return text(textVersion, controller);
+        return terms().text();
     }
 
     public enum Status {

@@ -5,7 +5,7 @@ import java.util.Map;
 import org.hito.audit.SealedValues;
 import org.jspecify.annotations.Nullable;
 
-/** A contact's name, position, mail address and phone number. */
+/** A contact's name, position, mail address and phone number. The address is empty if there is only a number. */
 public record ContactPerson(String name, @Nullable String position, String mail, @Nullable String phone) {
 
     SealedValues seal() {

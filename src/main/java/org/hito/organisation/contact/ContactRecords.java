@@ -30,21 +30,34 @@ class ContactRecords implements RecordDeclaration {
                 .titledByNameOf("organisation", "organisation"));
     }
 
-    /** The rule of {@link Contacts}: only the teams of the organisation's initiatives, and only while the consent lasts. */
+    /** Follows the read rule of {@link Contacts}. It finds a person once, and only while a consent lasts. */
     private static Searchable search() {
         return Searchable.of(
                         "contact",
                         "actor_contact it JOIN actor_contact_value v ON v.contact = it.id",
                         "v.data::jsonb ->> 'name'",
                         "/actors/{it.organisation}")
-                .matching("(v.data::jsonb ->> 'name') || ' ' || coalesce(v.data::jsonb ->> 'mail', '')")
+                .matching(
+                        "(v.data::jsonb ->> 'name') || ' ' || coalesce(v.data::jsonb ->> 'mail', '')",
+                        ContactSql.phoneDigits("v"))
                 .noting(
                         "concat_ws(' · ', v.data::jsonb ->> 'position', (SELECT name FROM organisation WHERE id = it.organisation))")
                 .withoutInitiative()
-                .onlyIf("NOT :auditor AND it.withdrawn_at IS NULL AND "
-                        + Annulments.notAnnulled(CorrectableContacts.TYPE, "it.id"))
-                .visibleIf(
-                        scope -> "EXISTS (SELECT 1 FROM actor a WHERE a.organisation = it.organisation AND %s OFFSET 0)"
-                                .formatted(scope.worksIn("a.initiative")));
+                .onlyIf(
+                        "NOT :auditor AND it.withdrawn_at IS NULL AND "
+                                + Annulments.notAnnulled(CorrectableContacts.TYPE, "it.id") + " AND NOT "
+                                + ContactSql.hasConsent(
+                                        "it",
+                                        "v",
+                                        "(other.recorded_at, other.id) < (it.recorded_at, it.id) AND other_value.data = v.data"))
+                .visibleIf(scope ->
+                        """
+                        CASE WHEN %s THEN EXISTS (SELECT 1 FROM actor a WHERE a.organisation = it.organisation AND %s OFFSET 0)
+                        ELSE %s END
+                        """
+                                .formatted(
+                                        ContactSql.unrestricted("it"),
+                                        scope.worksIn("a.initiative"),
+                                        scope.worksIn("it.recorded_for")));
     }
 }

@@ -26,9 +26,10 @@ class ContactTable {
 
     private static final String SELECT =
             """
-            SELECT c.*, CASE WHEN c.withdrawn_at IS NULL THEN v.data END AS person
+            SELECT c.*, CASE WHEN c.withdrawn_at IS NULL THEN v.data END AS person, %s AS restricted_to, %s AS person_key
             FROM actor_contact c LEFT JOIN actor_contact_value v ON v.contact = c.id
-            """;
+            """
+                    .formatted(ContactSql.restrictedTo("c"), ContactSql.personKey("c", "v"));
 
     private final JdbcClient jdbc;
     private final JsonMapper json;
@@ -38,27 +39,42 @@ class ContactTable {
         this.json = json;
     }
 
-    void add(Contact contact, SealedValues values) {
+    Contact add(
+            UUID organisation, ContactPerson person, GivenConsent consent, ConsentTerms terms, UUID by, Instant at) {
+        UUID id = UUID.randomUUID();
+        SealedValues values = person.seal();
         jdbc.sql(
                         """
-                        INSERT INTO actor_contact (id, organisation, purpose, text_version, obtained, consented_on, recorded_by, recorded_at, commitment, controller)
-                        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+                        INSERT INTO actor_contact (id, organisation, purpose, obtained, consented_on, recorded_by, recorded_at, commitment,
+                          text_version, controller, recorded_for, team_name)
+                        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
                         """)
                 .params(
-                        contact.id(),
-                        contact.organisation(),
-                        contact.purpose().name(),
-                        contact.textVersion(),
-                        contact.obtained().name(),
-                        contact.consentedOn(),
-                        contact.recordedBy(),
-                        Timestamp.from(contact.recordedAt()),
-                        contact.commitment())
-                .param(contact.controller() == null ? null : json.writeValueAsString(contact.controller()))
+                        id,
+                        organisation,
+                        consent.purpose().name(),
+                        consent.obtained().name(),
+                        consent.consentedOn())
+                .params(by, Timestamp.from(at), values.commitment(), terms.version())
+                .param(terms.controller() == null ? null : json.writeValueAsString(terms.controller()))
+                .param(terms.initiative())
+                .param(terms.teamName())
                 .update();
         jdbc.sql("INSERT INTO actor_contact_value (contact, salt, data) VALUES (?, ?, ?)")
-                .params(contact.id(), values.salt(), values.data())
+                .params(id, values.salt(), values.data())
                 .update();
+        return get(id);
+    }
+
+    /** The person's contacts for all purposes, this one and withdrawn ones included. */
+    List<Contact> ofSamePerson(Contact contact) {
+        return of(contact.organisation()).stream()
+                .filter(it -> it.personKey().equals(contact.personKey()))
+                .toList();
+    }
+
+    void deleteLinks(UUID id) {
+        jdbc.sql("DELETE FROM actor_consent_link WHERE contact = ?").param(id).update();
     }
 
     List<Contact> of(UUID organisation) {
@@ -75,10 +91,11 @@ class ContactTable {
                         """
                         SELECT DISTINCT v.data::jsonb ->> 'name' AS name, o.name AS organisation
                         FROM actor_contact c JOIN actor_contact_value v ON v.contact = c.id JOIN organisation o ON o.id = c.organisation
-                        WHERE c.withdrawn_at IS NULL
+                        WHERE c.withdrawn_at IS NULL AND %s
                           AND EXISTS (SELECT 1 FROM actor a WHERE a.organisation = c.organisation AND a.initiative = ANY (?))
                         ORDER BY name, organisation
-                        """)
+                        """
+                                .formatted(ContactSql.unrestricted("c")))
                 .param(initiatives.toArray(UUID[]::new))
                 .query(PersonSuggestions.SuggestedPerson.class)
                 .list();
@@ -91,8 +108,9 @@ class ContactTable {
                         SELECT DISTINCT c.organisation, lower(v.data::jsonb ->> 'mail') AS mail
                         FROM actor_contact c JOIN actor_contact_value v ON v.contact = c.id
                           JOIN actor a ON a.organisation = c.organisation
-                        WHERE c.withdrawn_at IS NULL AND a.initiative = ?
-                        """)
+                        WHERE c.withdrawn_at IS NULL AND a.initiative = ? AND v.data::jsonb ->> 'mail' <> '' AND %s
+                        """
+                                .formatted(ContactSql.unrestricted("c")))
                 .param(initiative)
                 .query(ContactsWithAccount.ContactAddress.class)
                 .list();
@@ -130,11 +148,14 @@ class ContactTable {
                 .update();
     }
 
+    /** Locks all contacts of the organisation in one order, because a change can cover several purposes. */
     Contact lock(UUID id) {
-        jdbc.sql("SELECT id FROM actor_contact WHERE id = ? FOR UPDATE")
+        jdbc.sql(
+                        "SELECT id FROM actor_contact WHERE organisation = (SELECT organisation FROM actor_contact WHERE id = ?)"
+                                + " ORDER BY id FOR UPDATE")
                 .param(id)
                 .query(UUID.class)
-                .optional();
+                .list();
         return get(id);
     }
 

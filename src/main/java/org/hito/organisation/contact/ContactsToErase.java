@@ -15,6 +15,7 @@ import org.hito.identity.erasure.RetentionPeriod;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
+import org.springframework.util.StringUtils;
 
 /** Finds and erases contacts' personal data. The record of when and to what they consented stays. */
 @Component
@@ -46,9 +47,12 @@ class ContactsToErase implements ErasablePeople {
             return new PersonIdentifiers(
                     values.get("name"),
                     Stream.of(values.get("mail"), values.get("phone"))
-                            .filter(Objects::nonNull)
+                            .filter(StringUtils::hasText)
                             .toList(),
-                    Stream.of(id, it.account()).filter(Objects::nonNull).toList());
+                    table.ofSamePerson(it).stream()
+                            .flatMap(same -> Stream.of(same.id(), same.account()))
+                            .filter(Objects::nonNull)
+                            .toList());
         });
     }
 
@@ -77,15 +81,17 @@ class ContactsToErase implements ErasablePeople {
                 .list();
     }
 
-    /** Contacts who withdrew their consent and were not asked for a new one. */
+    /** Contacts who withdrew their consent and have no other, which the erasure would cover too. */
     @Override
     public List<DueForErasure> due(Instant now) {
         int years = Objects.requireNonNull(RetentionPeriod.CONTACTS.years());
         return jdbc.sql(
                         """
                         SELECT c.id, o.name, c.withdrawn_at FROM actor_contact c JOIN organisation o ON o.id = c.organisation
-                        WHERE c.erased_at IS NULL AND c.withdrawn_at < ? ORDER BY c.withdrawn_at, c.id
-                        """)
+                        LEFT JOIN actor_contact_value v ON v.contact = c.id
+                        WHERE c.erased_at IS NULL AND c.withdrawn_at < ? AND NOT %s ORDER BY c.withdrawn_at, c.id
+                        """
+                                .formatted(ContactSql.hasConsent("c", "v", "true")))
                 .param(Timestamp.from(
                         now.atOffset(ZoneOffset.UTC).minusYears(years).toInstant()))
                 .query((row, n) -> new DueForErasure(

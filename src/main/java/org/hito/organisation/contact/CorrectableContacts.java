@@ -12,12 +12,14 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.ChangeLog;
 import org.hito.audit.SealedValues;
 import org.hito.form.FieldError;
+import org.hito.form.FormSchema;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.identity.erasure.Erasure;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
 import org.hito.platform.CommunityCalendar;
+import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.hito.workflow.correction.Correctable;
@@ -36,6 +38,7 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Corrects and annuls contacts. The person's earlier data is deleted and never logged, and each correction confirms the consent again.
  * A contact with another mail address replaces the old one, so that no link or account of the wrong address keeps working.
+ * A correction covers all purposes of the person. An annulment removes one, which may be a duplicate.
  */
 @Component
 class CorrectableContacts implements Correctable<Contact> {
@@ -48,7 +51,6 @@ class CorrectableContacts implements Correctable<Contact> {
 
     private final ContactTable table;
     private final Contacts contacts;
-    private final RecordContact recording;
     private final Organisations organisations;
     private final Erasure erasure;
     private final Annulments annulments;
@@ -57,11 +59,11 @@ class CorrectableContacts implements Correctable<Contact> {
     private final CommunityCalendar calendar;
     private final MessageSource messages;
     private final AuditLog auditLog;
+    private final ContactWriter writer;
 
     CorrectableContacts(
             ContactTable table,
             Contacts contacts,
-            RecordContact recording,
             Organisations organisations,
             Erasure erasure,
             Annulments annulments,
@@ -69,10 +71,10 @@ class CorrectableContacts implements Correctable<Contact> {
             People people,
             CommunityCalendar calendar,
             MessageSource messages,
-            AuditLog auditLog) {
+            AuditLog auditLog,
+            ContactWriter writer) {
         this.table = table;
         this.contacts = contacts;
-        this.recording = recording;
         this.organisations = organisations;
         this.erasure = erasure;
         this.annulments = annulments;
@@ -81,6 +83,7 @@ class CorrectableContacts implements Correctable<Contact> {
         this.calendar = calendar;
         this.messages = messages;
         this.auditLog = auditLog;
+        this.writer = writer;
     }
 
     @Override
@@ -107,7 +110,7 @@ class CorrectableContacts implements Correctable<Contact> {
 
     @Override
     public String page(Contact contact) {
-        return contacts.seen(organisation(contact)) ? contacts.page(contact) : "/actors/" + contact.organisation();
+        return contacts.page(contact);
     }
 
     @Override
@@ -117,7 +120,7 @@ class CorrectableContacts implements Correctable<Contact> {
 
     @Override
     public Permission permission(Contact contact) {
-        return contacts.permission(organisation(contact));
+        return Permission.granted().unless(!contacts.seen(contact), () -> new NotAllowed("problem.contacts-of-team"));
     }
 
     @Override
@@ -142,46 +145,70 @@ class CorrectableContacts implements Correctable<Contact> {
                 .put("purpose", contact.purpose().name())
                 .put("obtained", contact.obtained().name())
                 .put("consentedOn", contact.consentedOn().toString());
-        ContactPerson person = contacts.seen(organisation(contact)) ? contact.person() : null;
+        ContactPerson person = contacts.seen(contact) ? contact.person() : null;
         if (person != null) {
             data.put("name", person.name()).put("position", person.position());
-            data.put("mail", person.mail()).put("phone", person.phone());
+            data.put("mail", person.mail().isEmpty() ? null : person.mail()).put("phone", person.phone());
         }
         TaskForms.PreparedForm form = forms.getObject()
                 .blank("record-contact", FormPrefill.of(data.removeNulls()), contact.id())
                 .showing(List.of("purpose"));
-        return person == null
-                ? form.offering(form.schema().without("name", "position", "mail", "phone", CONSENTED))
-                : form;
+        FormSchema schema =
+                form.schema().without(RecordContactForm.OTHER_PURPOSES).conditionallyRequiring(RecordContactForm.PHONE);
+        return form.offering(person == null ? schema.without("name", "position", "mail", "phone", CONSENTED) : schema);
     }
 
     @Override
     public UUID correct(Contact contact, FormInput input, String grounds) {
-        RecordContactForm form = input.validate(RecordContactForm.class, this::errors);
+        RecordContactForm form = RecordContactForm.read(input, this::errors);
+        List<Contact> all = table.ofSamePerson(contact);
+        input.reject(form.checkReachable(
+                all.stream().filter(Contact::isActive).map(Contact::purpose).toList()));
         ContactPerson before = Objects.requireNonNull(contact.person());
-        if (!before.mail().equalsIgnoreCase(form.person().mail())) {
-            UUID replacement = recording
-                    .add(contact.organisation(), form, contact.textVersion(), contact.controller())
-                    .id();
-            annul(contact, grounds, replacement);
-            return replacement;
-        }
+
         if (before.equals(form.person())
                 && contact.obtained() == form.obtained()
                 && contact.consentedOn().equals(form.consentedOn())) {
             throw StateConflict.harmless("problem.record-unchanged");
         }
-        SealedValues values = form.person().seal();
-        table.correct(contact.id(), form.obtained(), form.consentedOn(), values);
+        boolean wrongAddress = !before.mail().isEmpty()
+                && !before.mail().equalsIgnoreCase(form.person().mail());
+        UUID corrected = contact.id();
+        for (Contact it : all) {
+            boolean givenTogether =
+                    it.obtained() == contact.obtained() && it.consentedOn().equals(contact.consentedOn());
+            GivenConsent consent = givenTogether
+                    ? form.consent(it.purpose())
+                    : new GivenConsent(it.purpose(), it.obtained(), it.consentedOn());
+            if (wrongAddress && it.isActive()) {
+                UUID replacement = writer.add(it.organisation(), form.person(), consent, it.terms())
+                        .id();
+                annul(it, grounds, replacement);
+                corrected = it.id().equals(contact.id()) ? replacement : corrected;
+            } else {
+                update(it, form.person(), consent, grounds);
+                if (wrongAddress) {
+                    table.deleteLinks(it.id());
+                }
+            }
+        }
+        return corrected;
+    }
+
+    private void update(Contact contact, ContactPerson person, GivenConsent consent, String grounds) {
+        SealedValues values = person.seal();
+        table.correct(contact.id(), consent.obtained(), consent.consentedOn(), values);
         auditLog.record(entry(CORRECTED, contact)
-                .changed("obtained", contact.obtained().name(), form.obtained().name())
+                .changed(
+                        "obtained",
+                        contact.obtained().name(),
+                        consent.obtained().name())
                 .changed(
                         "consentedOn",
                         contact.consentedOn().toString(),
-                        form.consentedOn().toString())
+                        consent.consentedOn().toString())
                 .with("commitment", values.commitment())
                 .with("grounds", grounds));
-        return contact.id();
     }
 
     private List<FieldError> errors(Answers answers) {

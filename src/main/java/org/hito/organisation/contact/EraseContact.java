@@ -1,9 +1,7 @@
 package org.hito.organisation.contact;
 
 import java.util.UUID;
-import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
-import org.hito.audit.AuditStream;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.Irreversible;
@@ -14,12 +12,11 @@ import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.identity.erasure.Erasure;
 import org.hito.identity.erasure.ErasureReason;
-import org.hito.organisation.register.Organisations;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 
-/** Erases a contact's personal data everywhere. The teams that see the contact and administrators may do so. */
+/** Erases a contact's personal data everywhere, for all purposes. The teams that see the contact and administrators may do so. */
 @CommandRoute(
         name = "erase-contact",
         summary = "Erase a contact's personal data; the fact that somebody consented stays verifiable",
@@ -35,21 +32,13 @@ public class EraseContact implements ButtonCommand<EraseContact.Request, Contact
 
     private final ContactTable table;
     private final Contacts contacts;
-    private final Organisations organisations;
     private final Erasure erasure;
     private final People people;
     private final AuditLog auditLog;
 
-    EraseContact(
-            ContactTable table,
-            Contacts contacts,
-            Organisations organisations,
-            Erasure erasure,
-            People people,
-            AuditLog auditLog) {
+    EraseContact(ContactTable table, Contacts contacts, Erasure erasure, People people, AuditLog auditLog) {
         this.table = table;
         this.contacts = contacts;
-        this.organisations = organisations;
         this.erasure = erasure;
         this.people = people;
         this.auditLog = auditLog;
@@ -65,7 +54,7 @@ public class EraseContact implements ButtonCommand<EraseContact.Request, Contact
     }
 
     public boolean mayErase(Contact contact) {
-        return people.current().has(Role.ADMINISTRATOR) || contacts.seen(organisations.known(contact.organisation()));
+        return people.current().has(Role.ADMINISTRATOR) || contacts.seen(contact);
     }
 
     @Override
@@ -96,14 +85,11 @@ public class EraseContact implements ButtonCommand<EraseContact.Request, Contact
 
     @Override
     public Contact execute(Request request) {
-        Contact contact = request.contact();
-        UUID id = contact.id();
-        erasure.erase(ContactsToErase.KIND, id, request.ground());
-        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "actor.contact-erased")
-                .with("contact", id.toString())
-                .with("organisation", contact.organisation().toString())
-                .with("name", organisations.known(contact.organisation()).name())
-                .with("commitment", contact.commitment()));
+        UUID id = request.contact().id();
+        for (Contact contact : table.ofSamePerson(table.lock(id))) {
+            erasure.erase(ContactsToErase.KIND, contact.id(), request.ground());
+            auditLog.record(contacts.entry("actor.contact-erased", contact).with("commitment", contact.commitment()));
+        }
         return table.get(id);
     }
 

@@ -9,13 +9,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.hito.annulment.batch.ImportItem;
 import org.hito.annulment.batch.ImportReversal;
 import org.hito.annulment.batch.ImportedRecordAnnuller;
 import org.hito.annulment.batch.KeptReason;
 import org.hito.form.FormSchema;
 import org.hito.platform.CommunityProfile;
-import org.hito.platform.DataController;
+import org.hito.platform.PhoneNumbers;
+import org.hito.platform.Rows;
 import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.TaskForms;
 import org.jspecify.annotations.Nullable;
@@ -36,25 +38,39 @@ public class ImportedContacts implements ImportReversal {
 
     public record Candidate(UUID organisation, ContactPerson person) {}
 
-    record Address(UUID organisation, String mail) {}
+    /** A mail address in lower case, or the digits of a phone number. */
+    private record Address(UUID organisation, String value) {
 
-    private final RecordContact recording;
+        static Address ofPhone(UUID organisation, ContactPerson person) {
+            return new Address(organisation, PhoneNumbers.digits(person.phone()).orElse(""));
+        }
+
+        static Address of(UUID organisation, ContactPerson person) {
+            return person.mail().isEmpty()
+                    ? ofPhone(organisation, person)
+                    : new Address(organisation, person.mail().toLowerCase(Locale.ROOT));
+        }
+    }
+
+    record Recorded(UUID organisation, ContactPerson person, boolean withdrawn) {}
+
     private final CommunityProfile community;
     private final ObjectProvider<TaskForms> forms;
     private final ImportedRecordAnnuller unchanged;
     private final JdbcClient jdbc;
+    private final ContactWriter writer;
 
     ImportedContacts(
-            RecordContact recording,
             CommunityProfile community,
             ObjectProvider<TaskForms> forms,
             ImportedRecordAnnuller unchanged,
-            JdbcClient jdbc) {
-        this.recording = recording;
+            JdbcClient jdbc,
+            ContactWriter writer) {
         this.community = community;
         this.forms = forms;
         this.unchanged = unchanged;
         this.jdbc = jdbc;
+        this.writer = writer;
     }
 
     /** The fields of the contact form that describe the person. */
@@ -62,55 +78,61 @@ public class ImportedContacts implements ImportReversal {
         return forms.getObject()
                 .blank("record-contact", FormPrefill.of(JsonNodeFactory.instance.objectNode()), UUID.randomUUID())
                 .schema()
-                .without("consentText", "purpose", "obtained", "consentedOn", "consented");
+                .without(
+                        "consentText",
+                        "purpose",
+                        RecordContactForm.OTHER_PURPOSES,
+                        "obtained",
+                        "consentedOn",
+                        "consented");
     }
 
     /** The text that the people must have agreed to. */
     public MessageSourceResolvable consentText() {
-        DataController controller = community.controller().orElse(null);
-        return Contact.text(Contact.textVersion(controller), controller);
+        return ConsentTerms.current(community, null).text();
     }
 
     /**
      * Leaves out repeated addresses, people who have withdrawn a consent, and those who are contacts for the purpose.
+     * News needs a mail address.
      *
      * @param purpose null while it is not known
      */
     public List<Candidate> unrecorded(List<Candidate> candidates, @Nullable ContactPurpose purpose) {
-        Set<Address> known = new HashSet<>(jdbc.sql(
+        List<Recorded> recorded = jdbc.sql(
                         """
-                        SELECT c.organisation, lower(v.data::jsonb ->> 'mail') AS mail
+                        SELECT c.organisation, v.data AS person, c.withdrawn_at IS NOT NULL AS withdrawn
                         FROM actor_contact c JOIN actor_contact_value v ON v.contact = c.id
-                        WHERE c.organisation = ANY (?) AND (c.withdrawn_at IS NOT NULL OR c.purpose = ?)
-                        """)
+                        WHERE c.organisation = ANY (?) AND (c.withdrawn_at IS NOT NULL OR (c.purpose = ? AND %s))
+                        """
+                                .formatted(ContactSql.unrestricted("c")))
                 .param(candidates.stream().map(Candidate::organisation).toArray(UUID[]::new))
                 .param(Objects.toString(purpose, ""))
-                .query(Address.class)
-                .list());
+                .query(Rows.of(Recorded.class))
+                .list();
+        Set<Address> known = recorded.stream()
+                .map(it -> Address.of(it.organisation(), it.person()))
+                .collect(Collectors.toCollection(HashSet::new));
+        Set<Address> withdrawnPhones = recorded.stream()
+                .filter(Recorded::withdrawn)
+                .map(it -> Address.ofPhone(it.organisation(), it.person()))
+                .filter(it -> !it.value().isEmpty())
+                .collect(Collectors.toSet());
         return candidates.stream()
-                .filter(it -> known.add(
-                        new Address(it.organisation(), it.person().mail().toLowerCase(Locale.ROOT))))
+                .filter(it ->
+                        purpose != ContactPurpose.NEWS || !it.person().mail().isEmpty())
+                .filter(it -> !withdrawnPhones.contains(Address.ofPhone(it.organisation(), it.person())))
+                .filter(it -> known.add(Address.of(it.organisation(), it.person())))
                 .toList();
     }
 
     /** The caller has checked that each organisation is a participant in an initiative of the current user's teams. */
     @Transactional(propagation = Propagation.MANDATORY)
-    public List<ImportItem> record(List<Candidate> candidates, ImportedConsent importedConsent) {
-        DataController controller = community.controller().orElse(null);
+    public List<ImportItem> record(List<Candidate> candidates, GivenConsent importedConsent) {
+        ConsentTerms terms = ConsentTerms.current(community, null);
         List<ImportItem> items = new ArrayList<>();
         for (Candidate it : unrecorded(candidates, importedConsent.purpose())) {
-            ContactPerson person = it.person();
-            RecordContactForm form = new RecordContactForm(
-                    person.name(),
-                    person.position(),
-                    person.mail(),
-                    person.phone(),
-                    null,
-                    importedConsent.purpose(),
-                    importedConsent.obtained(),
-                    importedConsent.consentedOn(),
-                    true);
-            Contact contact = recording.add(it.organisation(), form, Contact.textVersion(controller), controller);
+            Contact contact = writer.add(it.organisation(), it.person(), importedConsent, terms);
             items.add(ImportItem.created(type(), contact.id()));
         }
         return items;

@@ -86,6 +86,9 @@ public class InviteContact implements ButtonCommand<Contact, InviteContact.Invit
         if (contact.purpose() == ContactPurpose.NEWS) {
             throw new StateConflict("problem.contact-for-news");
         }
+        if (!contact.acceptsMail()) {
+            throw new StateConflict("problem.contact-without-mail");
+        }
         String firm = organisations.name(contact.organisation());
         UUID account = contact.account();
         if (account == null) {

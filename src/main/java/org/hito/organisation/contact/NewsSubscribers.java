@@ -54,10 +54,11 @@ public class NewsSubscribers {
                         SELECT DISTINCT ON (n.mail) n.mail, n.person ->> 'name' AS name, o.name AS organisation,
                                n.person ->> 'position' AS position, n.consented_on
                         FROM news n JOIN organisation o ON o.id = n.organisation JOIN actor a ON a.organisation = o.id
-                        WHERE a.initiative = ? AND n.withdrawn_at IS NULL
+                        WHERE a.initiative = ? AND n.withdrawn_at IS NULL AND n.mail <> '' AND %s
                         AND NOT EXISTS (SELECT 1 FROM news w WHERE w.mail = n.mail AND w.withdrawn_at >= n.recorded_at)
                         ORDER BY n.mail, n.recorded_at DESC
-                        """)
+                        """
+                                .formatted(ContactSql.unrestricted("n")))
                 .param(initiative)
                 .query(Rows.of(Subscriber.class))
                 .list();

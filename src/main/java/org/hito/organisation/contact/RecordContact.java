@@ -1,131 +1,158 @@
 package org.hito.organisation.contact;
 
-import java.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
-import org.hito.audit.AuditEntry;
-import org.hito.audit.AuditLog;
-import org.hito.audit.SealedValues;
+import java.util.Optional;
 import org.hito.command.CommandRoute;
-import org.hito.identity.People;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.InitiativeAccess;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CommunityProfile;
-import org.hito.platform.DataController;
+import org.hito.platform.Ids;
+import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.CommandFormPage;
 import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.TaskForms;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.http.HttpStatus;
+import org.springframework.ui.Model;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Records a contact person and their consent. The form shows the current version of the consent text. */
 @CommandRoute(
         name = "record-contact",
-        summary = "Record a contact person with their consent",
+        summary = "Record a contact person with their consent; name your initiative if the organisation is outside it",
         page = "/actors/{id}/contacts/new",
         api = "POST /api/actors/{id}/contacts",
         operation = "contact_record",
+        query = "initiative",
         status = HttpStatus.CREATED,
         notice = "actor.contact.recorded")
 @CommandForm(title = "actor.contact.new", button = "actor.contact.do")
-public class RecordContact implements FormCommand<Organisation, Contact> {
+public class RecordContact
+        implements FormCommand<RecordContact.Request, Contact>, SubjectLoader<RecordContact.Request> {
+
+    /** @param outside the initiative that records the contact, if the organisation does not take part in it */
+    public record Request(Organisation organisation, @Nullable Initiative outside) {}
 
     private final Contacts contacts;
     private final CommunityCalendar calendar;
     private final MessageSource texts;
     private final JsonMapper json;
-    private final ContactTable table;
     private final Organisations organisations;
-    private final People people;
-    private final AuditLog auditLog;
-    private final Clock clock;
     private final CommunityProfile community;
+    private final ContactWriter writer;
+    private final RecordingTeams teams;
+    private final InitiativeAccess access;
 
     RecordContact(
             Contacts contacts,
             CommunityCalendar calendar,
             MessageSource texts,
             JsonMapper json,
-            ContactTable table,
             Organisations organisations,
-            People people,
-            AuditLog auditLog,
-            Clock clock,
-            CommunityProfile community) {
+            CommunityProfile community,
+            ContactWriter writer,
+            RecordingTeams teams,
+            InitiativeAccess access) {
         this.contacts = contacts;
         this.calendar = calendar;
         this.texts = texts;
         this.json = json;
-        this.table = table;
         this.organisations = organisations;
-        this.people = people;
-        this.auditLog = auditLog;
-        this.clock = clock;
         this.community = community;
+        this.writer = writer;
+        this.teams = teams;
+        this.access = access;
     }
 
     @Override
-    public Permission permission(Organisation organisation) {
-        return contacts.permission(organisation);
+    public Request find(Target target) {
+        Organisation organisation = organisations.find(target);
+        Initiative outside = Optional.ofNullable(target.parameter("initiative"))
+                .map(it -> access.visible(Ids.ofInitiative(it)))
+                .filter(named -> organisations.initiatives(organisation).stream()
+                        .noneMatch(it -> it.id().equals(named.id())))
+                .orElse(null);
+        return new Request(organisation, outside);
     }
 
     @Override
-    public FormPrefill prefill(Organisation organisation) {
-        DataController controller = community.controller().orElse(null);
+    public String page(Request request) {
+        return organisations.page(request.organisation());
+    }
+
+    @Override
+    public String title(Request request) {
+        return request.organisation().name();
+    }
+
+    /** A draft is saved without its initiative, so every team may keep one. */
+    @Override
+    public Permission permission(Request request) {
+        Permission permission = precondition(request);
+        return permission.isGranted() || teams.ofCurrentUser().isEmpty() ? permission : Permission.granted();
+    }
+
+    @Override
+    public Permission precondition(Request request) {
+        Initiative outside = request.outside();
+        return outside == null
+                ? contacts.permission(request.organisation())
+                : Permission.granted()
+                        .unless(
+                                access.sight(outside) != InitiativeAccess.Sight.TEAM,
+                                () -> new NotAllowed("problem.contacts-of-team"))
+                        .and(outside.status().work());
+    }
+
+    @Override
+    public FormPrefill prefill(Request request) {
+        String text = texts.getMessage(
+                ConsentTerms.current(community, request.outside()).text(), LocaleContextHolder.getLocale());
         return FormPrefill.of(json.createObjectNode()
-                .put(
-                        "consentText",
-                        texts.getMessage(
-                                Contact.text(Contact.textVersion(controller), controller),
-                                LocaleContextHolder.getLocale())));
+                .put("consentText", text)
+                .put("consentedOn", calendar.today().toString()));
     }
 
     @Override
-    public Contact execute(Organisation subject, FormInput input) {
-        RecordContactForm form =
-                input.validate(RecordContactForm.class, answers -> answers.notInFuture("consentedOn", calendar));
-        UUID organisation = subject.id();
-        if (organisations.mergedInto(organisation).isPresent()) {
-            throw StateConflict.harmless("problem.merged-already", subject.name());
-        }
-        DataController controller = community.controller().orElse(null);
-        return add(organisation, form, Contact.textVersion(controller), controller);
+    public TaskForms.PreparedForm adjust(TaskForms.PreparedForm form, Request request) {
+        return form.offering(form.schema().conditionallyRequiring(RecordContactForm.PHONE));
     }
 
-    /** Stores and logs a contact who has agreed to this version of the consent text. */
-    Contact add(UUID organisation, RecordContactForm form, int textVersion, @Nullable DataController controller) {
-        SealedValues sealed = form.person().seal();
-        Contact contact = new Contact(
-                UUID.randomUUID(),
-                organisation,
-                null,
-                form.purpose(),
-                textVersion,
-                form.obtained(),
-                form.consentedOn(),
-                people.current().id(),
-                clock.instant(),
-                sealed.commitment(),
-                null,
-                null,
-                null,
-                controller);
-        table.add(contact, sealed);
-        AuditEntry entry = contacts.entry("actor.contact-recorded", contact)
-                .with("purpose", contact.purpose().name())
-                .with("textVersion", contact.textVersion())
-                .with("obtained", contact.obtained().name())
-                .with("consentedOn", contact.consentedOn().toString())
-                .with("commitment", contact.commitment());
-        auditLog.record(controller == null ? entry : entry.with("dataController", List.of(controller.arguments())));
-        return table.get(contact.id());
+    @Override
+    public CommandFormPage.PageLayout layout(CommandFormPage.PageLayout standard, Request request, Model model) {
+        Initiative outside = request.outside();
+        return outside == null ? standard : standard.withQuery("initiative=" + outside.id());
+    }
+
+    /** Stores one contact for each purpose, and returns that of the first. */
+    @Override
+    public Contact execute(Request request, FormInput input) {
+        precondition(request).require();
+        RecordContactForm form = RecordContactForm.read(input, answers -> answers.notInFuture("consentedOn", calendar));
+        input.reject(form.checkReachable(form.purposes()));
+        Organisation organisation = request.organisation();
+        if (organisations.mergedInto(organisation.id()).isPresent()) {
+            throw StateConflict.harmless("problem.merged-already", organisation.name());
+        }
+        ConsentTerms terms = ConsentTerms.current(community, request.outside());
+        List<Contact> added = new ArrayList<>();
+        for (ContactPurpose purpose : form.purposes()) {
+            added.add(writer.add(organisation.id(), form.person(), form.consent(purpose), terms));
+        }
+        return added.get(0);
     }
 
     @Override

@@ -66,7 +66,7 @@ class OrganisationDependents {
         UUID[] own = readable(initiatives);
         List<Dependent> found = new ArrayList<>(mentions(organisation, ids, own));
         rows(ids).forEach(it -> found.add(describe(it, organisation)));
-        if (own.length < initiatives.size()) {
+        if (own.length < initiatives.size() || hasContactOfOtherTeam(ids)) {
             found.add(unnamed(organisation, "organisation.dependent.other-team"));
         }
         if (hasContactOnHold(ids)) {
@@ -79,6 +79,7 @@ class OrganisationDependents {
     boolean exist(UUID organisation, UUID[] ids, List<UUID> initiatives) {
         UUID[] own = readable(initiatives);
         return own.length < initiatives.size()
+                || hasContactOfOtherTeam(ids)
                 || !rows(ids).isEmpty()
                 || !mentions(organisation, ids, own).isEmpty()
                 || hasContactOnHold(ids);
@@ -121,6 +122,17 @@ class OrganisationDependents {
                         text("organisation.dependent.commitment") + ": " + row.getString("description"),
                         "/initiatives/" + row.getString("initiative") + "/commitments"))
                 .list();
+    }
+
+    private boolean hasContactOfOtherTeam(UUID[] ids) {
+        return jdbc
+                .sql("SELECT DISTINCT recorded_for FROM actor_contact"
+                        + " WHERE organisation = ANY (?) AND recorded_for IS NOT NULL AND erased_at IS NULL")
+                .param(ids)
+                .query(UUID.class)
+                .list()
+                .stream()
+                .anyMatch(it -> !team.readsConfidential(it));
     }
 
     private boolean hasContactOnHold(UUID[] ids) {

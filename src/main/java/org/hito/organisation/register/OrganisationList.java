@@ -24,7 +24,7 @@ class OrganisationList {
 
     List<Organisation> page(OrganisationFilter filter, @Nullable Cursor after, int rows) {
         String digits = filter.text().replaceAll("[.\\s-]", "");
-        String name = ClusterParticipant.normalised(filter.text());
+        String name = ClusterParticipant.normalised(SearchPatterns.withoutLegalForm(filter.text()));
         String longest = SearchPatterns.longest(name);
         var query = jdbc.sql("SELECT * FROM organisation o WHERE merged_into IS NULL AND ("
                         + (SearchPatterns.isIndexed(longest) ? "name_key LIKE :longest AND " : "")

@@ -156,8 +156,16 @@ class OrganisationTable {
 
     /** Firms by name. */
     List<FormOption> firms() {
-        return jdbc.sql(
-                        "SELECT id, name FROM organisation WHERE kind = 'FIRM' AND merged_into IS NULL ORDER BY name_key, id")
+        return options("kind = 'FIRM'");
+    }
+
+    List<FormOption> options() {
+        return options("true");
+    }
+
+    private List<FormOption> options(String condition) {
+        return jdbc.sql("SELECT id, name FROM organisation WHERE " + condition
+                        + " AND merged_into IS NULL ORDER BY name_key, id")
                 .query((row, n) -> new FormOption(row.getString(1), row.getString(2)))
                 .list();
     }

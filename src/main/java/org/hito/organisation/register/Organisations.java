@@ -181,6 +181,11 @@ public class Organisations implements SubjectLoader<Organisation> {
         return table.firms();
     }
 
+    /** All organisations, as options of a form, by name. Empty for a user who may not read the register. */
+    public List<FormOption> options() {
+        return mayRead() ? table.options() : List.of();
+    }
+
     public String name(UUID id) {
         return table.find(id).map(Organisation::name).orElseThrow(() -> new NotFound("problem.actor-not-found"));
     }

@@ -24,7 +24,7 @@ import org.hito.command.Target;
 import org.hito.form.FieldError;
 import org.hito.organisation.contact.ConsentWay;
 import org.hito.organisation.contact.ContactPurpose;
-import org.hito.organisation.contact.ImportedConsent;
+import org.hito.organisation.contact.GivenConsent;
 import org.hito.organisation.correction.ImportedOrganisations;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.OrganisationBatches;
@@ -143,7 +143,7 @@ public class ConfirmImport
 
     @Override
     public OrganisationImport execute(OrganisationImport file, ImportConfirmationRequest input, InputCheck check) {
-        ImportedConsent importedConsent = consent(input, check);
+        GivenConsent importedConsent = consent(input, check);
         check.validate();
         try (ImportProgress.Task running = progress.begin(file.fileName())) {
             running.expect(file.good());
@@ -155,7 +155,7 @@ public class ConfirmImport
         return imports.get(file.id());
     }
 
-    private @Nullable ImportedConsent consent(ImportConfirmationRequest input, InputCheck check) {
+    private @Nullable GivenConsent consent(ImportConfirmationRequest input, InputCheck check) {
         Map<String, Boolean> stated = new TreeMap<>(Map.of(
                 "purpose", StringUtils.hasText(input.purpose()),
                 "obtained", StringUtils.hasText(input.obtained()),
@@ -171,7 +171,7 @@ public class ConfirmImport
         if (calendar.ahead(day)) {
             check.add(new FieldError("consentedOn", "max", Map.of("kind", "consent")));
         }
-        return new ImportedConsent(
+        return new GivenConsent(
                 check.choice("purpose", input.purpose(), ContactPurpose.values()),
                 check.choice("obtained", input.obtained(), ConsentWay.values()),
                 day);
@@ -181,7 +181,7 @@ public class ConfirmImport
     private boolean confirm(
             UUID id,
             ImportConfirmationRequest input,
-            @Nullable ImportedConsent importedConsent,
+            @Nullable GivenConsent importedConsent,
             ImportProgress.Task running) {
         register.lock();
         table.lock(id);

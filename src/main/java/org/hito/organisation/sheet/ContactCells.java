@@ -1,5 +1,6 @@
 package org.hito.organisation.sheet;
 
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -10,6 +11,7 @@ import org.hito.form.FormValidationResult;
 import org.hito.organisation.contact.ContactPerson;
 import org.hito.organisation.sheet.HeadingKeywordMatcher.Topic;
 import org.hito.platform.NameNormaliser;
+import org.hito.platform.PhoneNumbers;
 import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.table.Cell;
 import org.hito.spreadsheet.table.CellError;
@@ -70,7 +72,13 @@ final class ContactCells {
                         sent.put(field, text(line, column));
                     }
                 });
-        Set<String> wrong = check(sent).errors().stream().map(FieldError::field).collect(Collectors.toSet());
+        Set<String> wrong =
+                check(sent).errors().stream().map(FieldError::field).collect(Collectors.toCollection(HashSet::new));
+        if (text(line, DetailColumn.CONTACT_MAIL).isEmpty()
+                && !wrong.contains("phone")
+                && PhoneNumbers.digits(text(line, DetailColumn.CONTACT_PHONE)).isPresent()) {
+            wrong.remove("mail");
+        }
         if (wrong.contains("name") || wrong.contains("mail")) {
             return new Result(null, INVALID);
         }

@@ -14,7 +14,7 @@ import org.hito.identity.People;
 import org.hito.initiative.Team;
 import org.hito.organisation.activity.EconomicActivityCodes;
 import org.hito.organisation.activity.ImportedActivities;
-import org.hito.organisation.contact.ImportedConsent;
+import org.hito.organisation.contact.GivenConsent;
 import org.hito.organisation.contact.ImportedContacts;
 import org.hito.platform.Cursor;
 import org.hito.platform.PageOf;
@@ -110,7 +110,7 @@ public class ImportDetails {
     }
 
     /** Call it once the organisations have joined their initiative. */
-    List<ImportItem> recordContacts(OrganisationImport file, ImportedConsent importedConsent) {
+    List<ImportItem> recordContacts(OrganisationImport file, GivenConsent importedConsent) {
         return contacts.record(candidates(details.people(file.id(), ownInitiatives(), List.of())), importedConsent);
     }
 

@@ -187,6 +187,7 @@ public class PreparePublicPage
                 form.about(),
                 form.next(),
                 form.join(),
+                form.joinUrl(),
                 form.contact(),
                 calendar.today(),
                 figures,

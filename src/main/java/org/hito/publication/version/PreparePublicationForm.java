@@ -14,6 +14,7 @@ record PreparePublicationForm(
         String about,
         String next,
         String join,
+        @Nullable String joinUrl,
         String contact,
         @Nullable List<String> figures,
         @Nullable List<String> organisations) {}

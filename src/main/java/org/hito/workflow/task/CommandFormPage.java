@@ -160,6 +160,22 @@ public class CommandFormPage {
                     drafts);
         }
 
+        /** The same page for a subject that a query string completes. The form must not be branching. */
+        public PageLayout withQuery(String query) {
+            return new PageLayout(
+                    title,
+                    lead,
+                    button,
+                    about,
+                    path + "?" + query,
+                    branching,
+                    back,
+                    initiative,
+                    warnings,
+                    anyway,
+                    drafts);
+        }
+
         public PageLayout keepingDraftsAt(String place) {
             return new PageLayout(
                     title, lead, button, about, path, branching, back, initiative, warnings, anyway, place);
@@ -237,7 +253,11 @@ public class CommandFormPage {
             Model model,
             @Nullable String question,
             Function<ObjectNode, String> act) {
-        MultiValueMap<String, String> typed = TypedForm.plain(typed(request));
+        MultiValueMap<String, String> typed = new LinkedMultiValueMap<>(TypedForm.plain(typed(request)));
+        // A parameter of the page's own path identifies the subject, and is no answer.
+        typed.keySet()
+                .removeIf(it -> pageLayout.path().contains("?" + it + "=")
+                        && form.schema().field(it).isEmpty());
         PreparedForm preparedForm = form.on(form.topic().on(request.getParameter(TOPIC)));
         try {
             typed = browser.withUploads(preparedForm, typed, files(request), pageLayout.initiative());

@@ -68,6 +68,7 @@ class ListExportIT {
                 "/audit/search?kind=role",
                 "/initiatives/{initiative}/markets",
                 "/initiatives/{initiative}/interactions",
+                "/initiatives/{initiative}/contacts",
                 "/initiatives/{initiative}/anchors",
                 "/initiatives/{initiative}/commitments",
                 "/initiatives/{initiative}/encounters",

@@ -71,6 +71,18 @@ class InteractionsTest {
     }
 
     @Test
+    void aTeamRecordsAVisitToAFirmThatHasNotJoined() {
+        firm = scene.organisation("FIRM").path("id").asString();
+
+        visit(201, "Primer acercamiento", scene.today, Map.of("followUp", "Enviar el portafolio"));
+
+        assertThat(page(""))
+                .contains(
+                        "Primer acercamiento", "Enviar el portafolio", scene.stage.initiative() + "/interactions/new");
+        assertThat(scene.get(scene.path() + "/actors").toString()).doesNotContain(firm);
+    }
+
+    @Test
     void aFollowUpIsOptionalAndCannotPrecedeItsVisit() {
         visit(201, "Planta", scene.today, Map.of());
         visit(422, "Bodega", scene.today, Map.of("followUpDue", scene.today.minusDays(1)));
@@ -118,7 +130,8 @@ class InteractionsTest {
                 people.adviser(scene.stage),
                 people.registered().director())) {
             assertThat(scene.api.page(outsider, "/actors/" + firm))
-                    .doesNotContain("Cierre de planta", "Buscar comprador", "/interactions/new");
+                    .doesNotContain(
+                            "Cierre de planta", "Buscar comprador", scene.stage.initiative() + "/interactions/new");
             scene.api.call(404, outsider, "GET /api/interactions/" + id, null);
         }
     }

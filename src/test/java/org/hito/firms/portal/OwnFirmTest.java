@@ -8,9 +8,13 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import com.jayway.jsonpath.JsonPath;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.finance.MoneyScene;
+import org.hito.identity.FirmAccounts;
+import org.hito.identity.FirmNames.Firm;
 import org.hito.identity.People;
 import org.hito.organisation.register.Commitment;
 import org.hito.organisation.register.CommitmentKind;
@@ -25,6 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
@@ -252,6 +257,62 @@ class OwnFirmTest {
                         .single())
                 .as("trail")
                 .isZero();
+    }
+
+    @Test
+    void aContactSeesAndWithdrawsOnlyTheirOwnConsents() {
+        contact("NEWS");
+        UUID rosa = invited();
+        person = "Colega Mora";
+        String colleague = contact("PARTICIPATION");
+        String withdraw = "/api/firm/consents/withdraw";
+
+        assertThat(Answer.of(mvc, 200, get("/firm").with(as.visitor(rosa))))
+                .contains(mail, "Ley 1581", "Noticias de la comunidad", "dirige la iniciativa")
+                .doesNotContain(person, "Cómo pagar");
+        send(404, rosa, post(withdraw + "?purpose=PARTICIPATION"), null);
+        send(404, stage.director(), post(withdraw), null);
+        assertThat(send(200, rosa, post(withdraw + "?purpose=NEWS"), null)).doesNotContain("SERVICES");
+        Answer.of(
+                mvc,
+                302,
+                post("/firm/consents/withdraw").param("_confirmed", "true").with(as.visitor(rosa)));
+
+        send(401, rosa, get("/api/firm"), null);
+        assertThat(send(200, stage.director(), get("/api/contacts/" + colleague), null))
+                .contains("ACTIVE");
+    }
+
+    @Test
+    void anAccountWithoutAnInvitationIsMatchedByNameAndAddress(@Autowired FirmAccounts accounts) {
+        Firm own = new Firm(UUID.fromString(firm), "Telares");
+        UUID rosa = transaction.execute(status -> accounts.open(own, person, mail));
+        UUID namesake = transaction.execute(status -> accounts.open(own, person, "otra-" + mail));
+
+        send(404, namesake, post("/api/firm/consents/withdraw"), null);
+        assertThat(send(200, rosa, post("/api/firm/consents/withdraw"), null)).contains("SERVICES");
+    }
+
+    @Test
+    void aFirmThatOwesMoneyIsToldHowToPay(@Autowired ApplicationContext beans) {
+        MoneyScene money = new MoneyScene(beans, stage);
+        firm = firm(organisations.name(jdbc.sql("SELECT organisation FROM service_delivery WHERE id = ?::uuid")
+                .param(money.charge())
+                .query(UUID.class)
+                .single()));
+        String username = money.post(201, "/api/contacts/" + contact("SERVICES") + "/invitation", Map.of())
+                .at("/contact/username")
+                .asString();
+        UUID rosa = people.findByUsername(username).orElseThrow().id();
+        UUID admin = scene.person("admin", "ADMINISTRATOR");
+
+        assertThat(money.api.page(rosa, "/firm")).contains("Solicite los datos de pago");
+        try {
+            money.api.setting(admin, "PAYMENT_INSTRUCTIONS", "Cuenta de ahorros 123");
+            assertThat(money.api.page(rosa, "/firm")).containsSubsequence("Cuenta de ahorros 123", "Auditoría");
+        } finally {
+            money.api.setting(admin, "PAYMENT_INSTRUCTIONS", "");
+        }
     }
 
     @Test

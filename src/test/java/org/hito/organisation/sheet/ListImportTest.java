@@ -285,6 +285,24 @@ class ListImportTest {
     }
 
     @Test
+    void aPhoneNumberIsEnoughUntilItsConsentIsWithdrawn() {
+        JsonNode read = list.upload(
+                FIRMS,
+                list.csv(
+                        "Empresa;Contacto;Correo;Teléfono\nAlfa #;Ana Roa;;300 111 2233\nBeta #;Eva Gil;eva@example.org;\n"));
+        enrol(read);
+        confirm(200, read, consent("purpose", "SERVICES"));
+        String contact = scene.get("/api/actors/" + list.id("Alfa #") + "/contacts")
+                .at("/items/0/id")
+                .asString();
+        scene.post(200, "/api/contacts/" + contact + "/withdraw", Map.of());
+
+        byte[] again = list.csv(
+                "Empresa;Contacto;Correo;Teléfono del contacto\nAlfa #;Ana Roa;ana@example.org;57 3001112233\n");
+        confirm(409, list.upload(FIRMS, again), consent());
+    }
+
+    @Test
     void thePagesLeadFromTheInitiativeToItsFirms() throws Exception {
         String upload = "/actors/imports?initiative=" + scene.stage.initiative();
         assertThat(scene.page("/initiatives/" + scene.stage.initiative() + "/enrolments"))

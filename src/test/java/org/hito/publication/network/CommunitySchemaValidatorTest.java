@@ -83,6 +83,7 @@ class CommunitySchemaValidatorTest {
                 "Qué",
                 "Sigue",
                 "Entre",
+                "https://ejemplo.org/inscripcion",
                 "a@ejemplo.org",
                 DAY,
                 figures,

@@ -10,6 +10,7 @@ import org.hito.command.Target;
 import org.hito.firms.directory.FirmAccountDirectory;
 import org.hito.firms.portal.AnswerOwnQuestion;
 import org.hito.firms.portal.OwnFirm;
+import org.hito.firms.portal.OwnFirmHelp;
 import org.hito.firms.portal.StateOwnNeed;
 import org.hito.firms.question.FirmAnswerLinks.OpenedQuestion;
 import org.hito.firms.question.FirmQuestion;
@@ -58,6 +59,7 @@ class OwnFirmPages {
     private final FormCommands commands;
     private final Commands runner;
     private final FirmAccountDirectory directory;
+    private final OwnFirmHelp help;
 
     OwnFirmPages(
             OwnFirm firm,
@@ -65,13 +67,15 @@ class OwnFirmPages {
             TaskBrowserForm browser,
             FormCommands commands,
             Commands runner,
-            FirmAccountDirectory directory) {
+            FirmAccountDirectory directory,
+            OwnFirmHelp help) {
         this.firm = firm;
         this.initiatives = initiatives;
         this.browser = browser;
         this.commands = commands;
         this.runner = runner;
         this.directory = directory;
+        this.help = help;
     }
 
     /** An open question with the name of the initiative that sent it. */
@@ -88,7 +92,10 @@ class OwnFirmPages {
         FirmProfile profile = firm.profile();
         model.addAttribute("profile", profile);
         model.addAttribute("timeline", profile.page(kind, after));
-        model.addAttribute("initiatives", firm.initiatives());
+        List<Initiative> joined = firm.initiatives();
+        model.addAttribute("initiatives", joined);
+        model.addAttribute("firmHelp", help.of(joined));
+        model.addAttribute("consents", firm.consents());
         model.addAttribute("encounters", firm.firmEvents());
         model.addAttribute(
                 "asked",

@@ -1,6 +1,7 @@
 package org.hito.organisation.overview.web;
 
 import org.hito.identity.Role;
+import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeSection;
 import org.hito.initiative.SectionPage;
 import org.hito.platform.MenuEntry;
@@ -23,6 +24,12 @@ class OrganisationMenu {
     SectionPage actorsSectionPage() {
         return SectionPage.of(InitiativeSection.FIRMS, 10, "menu.initiative.actors", "/actors")
                 .including("/enrolments");
+    }
+
+    @Bean
+    SectionPage contactsSectionPage() {
+        return SectionPage.of(InitiativeSection.FIRMS, 12, "actor.contacts", "/contacts")
+                .when(reader -> reader.sight() == InitiativeAccess.Sight.TEAM);
     }
 
     @Bean

@@ -100,6 +100,22 @@ class PublicPageWebTest {
     }
 
     @Test
+    void theWayToJoinCanBeAWebAddress() {
+        Stage stage = scene.registered();
+        String versions = "/initiatives/" + stage.initiative() + "/publications";
+        String data =
+                """
+                "about":"Telas","next":"Una feria","join":"Inscríbase","contact":"taller@ejemplo.org","joinUrl":"%s"
+                """;
+
+        api(422, sent("/api" + versions, data.formatted("javascript:window.close()")), stage.director());
+        api(201, sent("/api" + versions, data.formatted("https://ejemplo.org/f")), stage.director());
+
+        assertThat(page(200, get(versions + "/1"), stage.director())).contains("href=\"https://ejemplo.org/f\"");
+        assertThat(api(201, prepared(stage, TEXT), stage.director())).doesNotContain("joinUrl");
+    }
+
+    @Test
     void previousVersionStaysPublicWhenANewVersionIsReturned() throws Exception {
         Stage stage = scene.registered();
         UUID chair = scene.chair(stage);

@@ -1,0 +1,51 @@
+package org.hito.dashboard.search;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import org.hito.creation.phase.CreationScene;
+import org.hito.finance.MoneyScene;
+import org.hito.organisation.register.KnownFirm;
+import org.hito.testing.HitoTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.ApplicationContext;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Checks that the search finds firms and pages by what people call them. */
+@HitoTest
+class EverydayWordsTest {
+
+    @Autowired
+    ApplicationContext beans;
+
+    @ParameterizedTest
+    @CsvSource({
+        "Andinita S.A.S., Andinita SAS",
+        "Llanerita SAS, Llanerita S. A. S.",
+        "Caleñita S.A. E.S.P., calenita sa esp"
+    })
+    void findsAFirmHoweverItsLegalFormIsWritten(String name, String typed) {
+        MoneyScene scene = new MoneyScene(beans);
+        JsonNode data = JsonMapper.shared().readTree("{\"name\":\"" + name + "\"," + KnownFirm.JSON + "}");
+        String firm =
+                scene.post(201, "/api/actors", Map.of("data", data)).path("id").asString();
+
+        assertThat(scene.page("/search?q=" + typed)).contains(firm);
+        assertThat(scene.page("/actors?q=" + typed)).contains(firm);
+    }
+
+    @Test
+    void findsPagesByWhatPeopleDoThere() {
+        MoneyScene scene = new MoneyScene(beans);
+
+        assertThat(scene.page("/search?q=presupuesto")).contains(scene.stage.initiative() + "/funding");
+        assertThat(scene.page("/search?q=importar"))
+                .contains("/actors/imports", scene.stage.initiative() + "/movements");
+        assertThat(scene.api.page(scene.bean(CreationScene.class).chair(scene.stage), "/search?q=importar"))
+                .doesNotContain("/actors/imports");
+    }
+}
