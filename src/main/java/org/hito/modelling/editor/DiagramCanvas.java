@@ -92,6 +92,22 @@ final class DiagramCanvas {
                 .toList();
     }
 
+    /** The bounds of each label, by the node or flow that it names. */
+    Map<Element, Rectangle> labelled() {
+        Map<String, Element> elements = new HashMap<>();
+        model.all("*").forEach(it -> elements.put(ModelXml.id(it), it));
+        Map<Element, Rectangle> labels = new LinkedHashMap<>();
+        for (Element label : model.all("BPMNLabel")) {
+            Element named = elements.get(((Element) label.getParentNode()).getAttribute(ELEMENT));
+            if (named != null
+                    && named.getLocalName().matches("sequenceFlow|.*(Gateway|Event)")
+                    && !ModelXml.below(label, "Bounds").isEmpty()) {
+                labels.put(named, boundsOf(label));
+            }
+        }
+        return labels;
+    }
+
     /** The routes of the sequence flows that are drawn. */
     Map<Element, List<Point>> routes() {
         Map<Element, List<Point>> routes = new LinkedHashMap<>();

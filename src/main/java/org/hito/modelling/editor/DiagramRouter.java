@@ -52,8 +52,49 @@ final class DiagramRouter {
         flows.forEach(this::label);
     }
 
-    /** Finds new routes for the flows that run through a node. */
-    void avoidNodes() {
+    /** Moves the flows and labels that a change has covered. Everything else stays as it was drawn. */
+    void removeOverlaps() {
+        avoidNodes();
+        separateFlows();
+        canvas.labelled().forEach((element, box) -> {
+            if (isCovered(box)) {
+                label(element);
+            }
+        });
+    }
+
+    private void separateFlows() {
+        Map<Element, List<Point>> routes = canvas.routes();
+        for (Element flow : List.copyOf(routes.keySet())) {
+            List<Point> own = routes.getOrDefault(flow, List.of());
+            if (routes.entrySet().stream()
+                    .anyMatch(it -> !related(flow, it.getKey()) && runTogether(own, it.getValue()))) {
+                route(List.of(flow));
+                routes.put(flow, canvas.waypoints(flow));
+            }
+        }
+    }
+
+    /** Flows with the same source or target may share a line. */
+    static boolean related(Element flow, Element other) {
+        return Stream.of("sourceRef", "targetRef")
+                .anyMatch(it -> other.getAttribute(it).equals(flow.getAttribute(it)));
+    }
+
+    static boolean runTogether(List<Point> route, List<Point> other) {
+        return segments(route).stream()
+                .flatMap(it -> segments(other).stream().map(it::intersection))
+                .anyMatch(it -> !it.isEmpty() && Math.max(it.width, it.height) > CLEARANCE);
+    }
+
+    private boolean isCovered(Rectangle label) {
+        Rectangle text = grown(label, -2);
+        return canvas.shapes().stream().anyMatch(text::intersects)
+                || canvas.labels().stream().filter(text::intersects).count() > 1
+                || canvas.routes().values().stream().anyMatch(it -> DiagramCanvas.crosses(it, text));
+    }
+
+    private void avoidNodes() {
         List<Rectangle> shapes =
                 canvas.shapes().stream().map(it -> grown(it, -2)).toList();
         route(canvas.routes().entrySet().stream()
@@ -72,6 +113,7 @@ final class DiagramRouter {
         int height = LINE_HEIGHT * (1 + length / (LABEL_WIDTH - 2 * LETTER_WIDTH));
         List<Rectangle> taken = new ArrayList<>(canvas.shapes());
         taken.addAll(canvas.labels());
+        taken.remove(canvas.labelled().get(element));
         canvas.routes().values().forEach(it -> taken.addAll(segments(it)));
         List<Rectangle> anchors =
                 ProcessGraph.is(element, "sequenceFlow") ? ownPart(element) : List.of(canvas.bounds(element));
@@ -127,8 +169,7 @@ final class DiagramRouter {
         List<Rectangle> containers = containersOf(source.union(target));
         List<Segment> others = new ArrayList<>();
         canvas.routes().forEach((other, route) -> {
-            boolean related = Stream.of("sourceRef", "targetRef")
-                    .anyMatch(it -> other.getAttribute(it).equals(flow.getAttribute(it)));
+            boolean related = related(flow, other);
             segments(route).forEach(it -> others.add(new Segment(grown(it, CLEARANCE), related)));
         });
         List<Point> best = List.of();

@@ -57,10 +57,10 @@ class DraftTexts {
         return new ProcessGraph(process.xml(), english(process));
     }
 
-    /** The process with the English texts and the model of the graph, in which corrected requests start over and no flow runs through a node. */
+    /** The process with the English texts and the model of the graph, in which corrected requests start over and overlaps are removed. */
     DraftFile withGraph(DraftFile process, ProcessGraph graph) {
         RequestRestart.apply(graph);
-        new DiagramRouter(graph).avoidNodes();
+        new DiagramRouter(graph).removeOverlaps();
         return withEnglish(process.withContent(graph.model().bytes()), graph.english());
     }
 

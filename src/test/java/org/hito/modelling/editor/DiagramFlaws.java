@@ -41,6 +41,19 @@ final class DiagramFlaws {
                 flaws.add(reference.getTextContent() + " is outside its lane");
             }
         }
+        Map<Element, List<Point>> routes = canvas.routes();
+        routes.forEach((flow, route) -> routes.forEach((other, otherRoute) -> {
+            if (!DiagramRouter.related(flow, other) && DiagramRouter.runTogether(route, otherRoute)) {
+                flaws.add(ModelXml.id(flow) + " runs along " + ModelXml.id(other));
+            }
+        }));
+        canvas.labelled().forEach((element, label) -> {
+            Rectangle text = grown(label, -2);
+            if (nodes.values().stream().anyMatch(text::intersects)
+                    || routes.values().stream().anyMatch(it -> DiagramCanvas.crosses(it, text))) {
+                flaws.add("the label of " + ModelXml.id(element) + " is covered");
+            }
+        });
         model.all("boundaryEvent").forEach(it -> nodes.remove(ModelXml.id(it)));
         nodes.forEach((id, box) -> {
             if (nodes.values().stream().filter(box::intersects).count() > 1) {

@@ -76,6 +76,7 @@ class ModelLayoutTest {
         Diagram diagram = Diagram.of(model);
 
         assertThat(pairs(diagram.edges().keySet()))
+                .filteredOn(pair -> !forkOrMerge(diagram.segments(pair.one()), diagram.segments(pair.other())))
                 .filteredOn(pair -> meet(diagram.segments(pair.one()), diagram.segments(pair.other())))
                 .isEmpty();
     }
@@ -203,6 +204,14 @@ class ModelLayoutTest {
                     .forEach(event -> reachable(model, event.getAttribute("id"), found));
         }
         return found;
+    }
+
+    /** Flows that start or end at the same point may share a line. */
+    private static boolean forkOrMerge(List<Line2D> one, List<Line2D> other) {
+        return one.get(0).getP1().equals(other.get(0).getP1())
+                || one.get(one.size() - 1)
+                        .getP2()
+                        .equals(other.get(other.size() - 1).getP2());
     }
 
     private record Pair(String one, String other) {}
