@@ -19,6 +19,7 @@ import "./passkey.js";
 import "./pictures.js";
 import "./refresh.js";
 import "./row-edit.js";
+import "./refused.js";
 import "./search.js";
 import "./steps.js";
 import { csrf } from "./csrf.js";

@@ -21,7 +21,7 @@ class RetiredTermsTest {
 
     private static final Pattern SPANISH =
             terms("compuertas?|bandeja|asientos?|papeles|historias?|rumbo|indicios?|encuentros?"
-                    + "|anclas?|gastado|registro de actores|hito (M[1-4]|I+|IV)");
+                    + "|señalamientos?|anclas?|gastado|registro de actores|hito (M[1-4]|I+|IV)");
     private static final Pattern ENGLISH =
             terms("inbox|trail|clues?|encounters?|gates by two|mend|actor register|milestone (M[1-4]|I+|IV)");
 

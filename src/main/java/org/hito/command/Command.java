@@ -25,8 +25,8 @@ public interface Command<S, R> {
         return Permission.granted();
     }
 
-    /** Sentences about this subject that the confirmation of an {@link Irreversible} command adds to its general effect. */
-    default List<String> consequences(S subject) {
+    /** Sentences about this subject and input that the confirmation of an {@link Irreversible} command adds to its general effect. */
+    default List<String> consequences(S subject, Target target) {
         return List.of();
     }
 

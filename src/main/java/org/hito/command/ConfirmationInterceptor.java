@@ -72,7 +72,7 @@ class ConfirmationInterceptor implements HandlerInterceptor, WebMvcConfigurer {
                                     target.expand(route.path()),
                                     command.back(subject, target).path(),
                                     target.parameters()))
-                            .addObject("consequences", command.command().consequences(subject));
+                            .addObject("consequences", command.command().consequences(subject, target));
                 });
     }
 

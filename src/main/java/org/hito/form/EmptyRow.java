@@ -21,7 +21,7 @@ final class EmptyRow {
                 || value.isNull()
                 || (value.isContainer() && value.isEmpty())
                 || (value.isBoolean() && !value.booleanValue())
-                || field.defaultValue()
+                || field.preselected()
                         .filter(offered -> offered.toString().equals(value.toString()))
                         .isPresent();
     }

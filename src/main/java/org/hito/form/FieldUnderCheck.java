@@ -23,7 +23,7 @@ record FieldUnderCheck(FormField field, boolean complete) {
             return accepted(BooleanNode.FALSE);
         }
         JsonNode seen = field.type() == FieldType.CHECKBOX ? BooleanNode.FALSE : null;
-        boolean emptied = sent != null && field.defaultValue().isPresent() && !complete;
+        boolean emptied = sent != null && field.preselected().isPresent() && !complete;
         return new Result(emptied ? sent : null, seen, null);
     }
 

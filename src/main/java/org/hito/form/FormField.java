@@ -6,8 +6,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -18,7 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
  *     key
  * @param text the Markdown of a text block, otherwise empty
  * @param readonly whether it or its enclosing group is read-only
- * @param defaultValue the value that the page preselects
+ * @param defaultValue the default that the schema declares
  * @param rows set for lists
  * @param files set for file fields
  */
@@ -70,6 +72,9 @@ public record FormField(
 
     /** Property of a field that its handler requires for some answers only. Its help says when, so it is not marked as optional. */
     static final String CONDITIONALLY_REQUIRED = "conditionallyRequired";
+
+    /** Property of a field that the page shows only while a date beside it is in one of these years, separated by spaces. */
+    static final String SHOWN_IN_YEARS = "shownInYears";
 
     /** Means that the currency is supplied with the initial data. */
     static final String GIVEN = "given";
@@ -131,6 +136,21 @@ public record FormField(
     /** Whether it has a value of its own in the data. */
     public boolean hasKey() {
         return !key.isEmpty();
+    }
+
+    /**
+     * The answer that the page starts with: the default, or else the obvious option of a required drop-down list. That is the peso,
+     * or the only record that can be chosen. Votes, decisions and consents are neither.
+     */
+    Optional<JsonNode> preselected() {
+        if (defaultValue.isPresent() || type != FieldType.SELECT || !required() || readonly) {
+            return defaultValue;
+        }
+        boolean onlyRecord = path.equals(key)
+                && options.size() == 1
+                && Ids.find(options.get(0).value()).isPresent();
+        Optional<FormOption> obvious = onlyRecord ? Optional.of(options.get(0)) : option("COP");
+        return obvious.map(it -> JsonNodeFactory.instance.stringNode(it.value()));
     }
 
     boolean money() {

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -199,6 +200,21 @@ public final class FormSchema {
         }
         ObjectNode copy = json();
         component(copy, path).withObjectProperty("properties").put(FormField.CONDITIONALLY_REQUIRED, "true");
+        return new FormSchema(module, copy);
+    }
+
+    /** The same form with a field that the page shows only while a date beside it is in one of these years. The API always accepts it. */
+    public FormSchema showingInYears(String path, Collection<Integer> years) {
+        if (field(path).isEmpty()) {
+            return this;
+        }
+        ObjectNode copy = json();
+        component(copy, path)
+                .withObjectProperty("properties")
+                .put(FormField.CONDITIONALLY_REQUIRED, "true")
+                .put(
+                        FormField.SHOWN_IN_YEARS,
+                        years.stream().map(String::valueOf).collect(Collectors.joining(" ")));
         return new FormSchema(module, copy);
     }
 

@@ -73,6 +73,11 @@ public record FormView(
                         .toList();
     }
 
+    /** Returns the fields of one level as the page shows them, with the optional ones folded away. */
+    public List<ViewNode> fold(List<ViewNode> siblings) {
+        return OptionalFields.fold(siblings);
+    }
+
     public boolean failed() {
         return !summary.isEmpty();
     }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -21,13 +22,23 @@ final class FormViewBuilder {
         return object(schema.fields(), data, "");
     }
 
-    private record Level(JsonNode data, String at, FieldVisibility visibility, Set<String> deciding) {}
+    private record Level(
+            JsonNode data, String at, FieldVisibility visibility, Set<String> deciding, List<FormField> fields) {
+
+        Stream<String> dates() {
+            return FormField.flatten(fields).stream()
+                    .filter(it -> it.type() == FieldType.DATE)
+                    .map(FormField::key);
+        }
+    }
 
     private List<ViewNode> object(List<FormField> fields, JsonNode data, String at) {
         Set<String> deciding = new HashSet<>();
         deciding(fields, deciding);
         return level(
-                fields, new Level(data, at, new FieldVisibility(withDefaults(fields, data), null), deciding), false);
+                fields,
+                new Level(data, at, new FieldVisibility(withDefaults(fields, data), null), deciding, fields),
+                false);
     }
 
     private static void deciding(List<FormField> fields, Set<String> deciding) {
@@ -51,7 +62,7 @@ final class FormViewBuilder {
             if (!field.hasKey()) {
                 applyDefaults(field.children(), data);
             } else if (!data.has(field.key())) {
-                field.defaultValue().ifPresent(value -> data.set(field.key(), value));
+                field.preselected().ifPresent(value -> data.set(field.key(), value));
             }
         }
     }
@@ -59,7 +70,7 @@ final class FormViewBuilder {
     private List<ViewNode> level(List<FormField> fields, Level level, boolean inHidden) {
         List<ViewNode> nodes = new ArrayList<>();
         for (FormField field : fields) {
-            boolean hidden = level.visibility().hides(field, inHidden);
+            boolean hidden = level.visibility().hides(field, inHidden) || outsideItsYears(field, level);
             nodes.add(node(field, level, hidden));
         }
         return nodes;
@@ -76,18 +87,32 @@ final class FormViewBuilder {
                 text(field, value),
                 field.hasKey() ? errors.at(name) : "",
                 hidden,
-                field.hide()
-                        .map(condition -> condition.reads().stream()
-                                .sorted()
-                                .map(read -> level.at() + read)
-                                .toList())
-                        .orElse(List.of()),
+                dependsOn(field, level),
                 level.deciding().contains(field.key()),
                 options(field, value, id),
                 documents(field, value),
                 field.type() == FieldType.TEXT ? Markdown.blocks(field.text()) : List.of(),
                 children(field, level, value, name, hidden),
                 field.type() == FieldType.LIST ? rows(field, value, name) : List.of());
+    }
+
+    /** A field in which something was typed stays in view. */
+    private static boolean outsideItsYears(FormField field, Level level) {
+        String years = field.properties().get(FormField.SHOWN_IN_YEARS);
+        return years != null
+                && level.data().path(field.key()).asString("").isEmpty()
+                && level.dates()
+                        .map(it -> level.data().path(it).asString(""))
+                        .noneMatch(day -> Stream.of(years.split(" ")).anyMatch(year -> day.startsWith(year + "-")));
+    }
+
+    private static List<String> dependsOn(FormField field, Level level) {
+        return Stream.concat(
+                        field.hide().stream().flatMap(it -> it.reads().stream()),
+                        field.properties().containsKey(FormField.SHOWN_IN_YEARS) ? level.dates() : Stream.empty())
+                .sorted()
+                .map(it -> level.at() + it)
+                .toList();
     }
 
     private static String last(FormField field) {
@@ -100,8 +125,8 @@ final class FormViewBuilder {
 
     private static JsonNode value(FormField field, JsonNode data) {
         JsonNode value = field.hasKey() ? data.path(field.key()) : data.path("");
-        return value.isMissingNode() && field.defaultValue().isPresent()
-                ? field.defaultValue().get()
+        return value.isMissingNode() && field.preselected().isPresent()
+                ? field.preselected().get()
                 : value;
     }
 

@@ -135,7 +135,7 @@ public record ViewNode(
 
     /** Whether it or any nested field has an answer. Default values do not count. */
     private boolean filled() {
-        String offered = field.defaultValue().map(it -> it.asString("")).orElse("");
+        String offered = field.preselected().map(it -> it.asString("")).orElse("");
         boolean ticked = field.type() != FieldType.CHECKBOX || value.equals("true");
         return ticked && !value.isEmpty() && !value.equals(offered)
                 || options.stream().anyMatch(it -> it.chosen() && !it.value().equals(offered))

@@ -21,6 +21,11 @@ class PersonLoader implements SubjectLoader<PersonId>, ApiView<PersonId, PeopleD
     }
 
     @Override
+    public String title(PersonId person) {
+        return view(person).person().displayName();
+    }
+
+    @Override
     public String page(PersonId person) {
         return "/people/" + person.value();
     }

@@ -94,7 +94,7 @@ class LongFormInBrowserIT {
             director.press(NEXT);
             assertThat(director.page.locator("#f-firmCount-error").innerText()).isEqualTo("El valor debe ser 0 o más");
             assertThat(director.page.locator("#f-businessCapacityGrounds-error").innerText())
-                    .isEqualTo("Responda esta pregunta");
+                    .isEqualTo("Complete este campo");
             director.page.fill(
                     "textarea[name=businessCapacityGrounds]",
                     "Hay empresas líderes y proveedores suficientes en la región.");

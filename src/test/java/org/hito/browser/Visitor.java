@@ -207,8 +207,14 @@ class Visitor implements AutoCloseable {
         return this;
     }
 
+    /** Opens the optional fields that the page has folded away by itself. */
+    void unfold() {
+        page.evaluate("document.querySelectorAll('details[id$=-extras-folded]').forEach(it => it.open = true)");
+    }
+
     /** Fills in every visible required field that is still empty, like a user in a hurry. */
     void answerEverything(String text) {
+        unfold();
         for (Locator field : page.locator(
                         "#form-fields input:visible, #form-fields textarea:visible, #form-fields select:visible")
                 .all()) {

@@ -66,6 +66,8 @@ class MoneyYearsTest {
         money.writeOff(422, pledge, 31);
         money.writeOff(422, pledge, 0);
         assertThat(money.writeOff(200, pledge, 10).path("late").asBoolean()).isTrue();
+        assertThat(money.send(200, "/contributions/" + pledge + "/write-off", "amount", "15", "_confirmed", ""))
+                .containsPattern("Se darán de baja \\D*15\\D+20");
         money.send(302, "/contributions/" + pledge + "/write-off", "amount", "$ 20", "grounds", "No llegará");
 
         JsonNode settled = money.contribution(pledge);
@@ -115,6 +117,12 @@ class MoneyYearsTest {
         String closed = money.post(201, years, year).path("id").asString();
 
         money.post(409, years, year);
+        String page = "/contributions/" + pledge + "/receipts";
+        String reason = "Motivo para cambiar un año cerrado";
+        assertThat(money.page(page)).doesNotContain(reason);
+        assertThat(money.send(200, page + "/fields", "day", lastYear)).contains(reason);
+        assertThat(money.send(409, page, "day", lastYear, "amount", 5, "concept", "Cuota tardía"))
+                .contains(reason, "Cuota tardía");
         money.api.call(409, secretary, "POST " + receipts, late);
         money.api.call(409, secretary, "POST /api/records/movement/" + old + "/annul", Map.of("grounds", "Sobra"));
         money.api.call(

@@ -20,9 +20,11 @@ class ConfirmationTest extends ProjectJourney {
     void cancellingAtAGateAsksFirst() {
         String id = propose(Map.of());
         String task = "/tasks/" + tasks("director", id).get(0).path("id").asString();
-        submitPage(422, task, "_confirmed", "", "decision", "KILL");
+        assertThat(submitPage(422, task, "_confirmed", "", "decision", "KILL"))
+                .containsPattern("Avanzar libera [0-9.]+ pesos");
 
         String question = submitPage(200, task, "_confirmed", "", "decision", "KILL", "grounds", GROUNDS);
+        assertThat(question).contains(">" + GROUNDS + "<");
 
         assertThat(question).contains("¿Cancelar el proyecto?", "congelados").doesNotContain("<b>local");
         assertThat(project(id).path("status").asString()).isEqualTo("ACTIVE");

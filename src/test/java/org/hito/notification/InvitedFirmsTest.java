@@ -103,6 +103,16 @@ class InvitedFirmsTest {
         assertThat(task()).contains("Ana Luz, que lo autorizó el 15 ene 2026").doesNotContain("Nadie de la empresa");
     }
 
+    @Test
+    void callTaskShowsTheNumberAndOffersToTryAgain() {
+        convened();
+        assertThat(task())
+                .contains("No tiene un teléfono registrado", "Aún no contesta")
+                .doesNotContain("tel:");
+        agreed();
+        assertThat(task()).contains("tel:3001234567").doesNotContain("No tiene un teléfono registrado");
+    }
+
     private String task() {
         String id = creation.open(stage).stream()
                 .filter(it -> it.definition().equals("answer-invitation"))
@@ -139,7 +149,7 @@ class InvitedFirmsTest {
                 201,
                 post("/api/actors/" + firm + "/contacts"),
                 """
-                {"data":{"name":"Ana Luz","mail":"%s","purpose":"PARTICIPATION","obtained":"IN_WRITING","consentedOn":"2026-01-15","consented":true}}
+                {"data":{"name":"Ana Luz","mail":"%s","phone":"3001234567","purpose":"PARTICIPATION","obtained":"IN_WRITING","consentedOn":"2026-01-15","consented":true}}
                 """
                         .formatted(MAIL));
     }

@@ -52,6 +52,11 @@ public class ErasePerson implements InputCommand<PersonView, ErasePerson.Reason,
     }
 
     @Override
+    public String title(PersonView person) {
+        return person.displayName();
+    }
+
+    @Override
     public String page(PersonView person) {
         return "/people/" + person.id();
     }

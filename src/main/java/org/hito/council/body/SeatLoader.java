@@ -44,6 +44,11 @@ class SeatLoader implements SubjectLoader<SeatContext> {
     }
 
     @Override
+    public String title(SeatContext context) {
+        return context.seat().institution() + " · " + context.body().name();
+    }
+
+    @Override
     public String page(SeatContext context) {
         return "/bodies/" + context.body().id();
     }

@@ -126,6 +126,11 @@ public class ConditionList implements SubjectLoader<ConditionContext> {
     }
 
     @Override
+    public String title(ConditionContext context) {
+        return context.condition().text();
+    }
+
+    @Override
     public String page(ConditionContext context) {
         return "/conditions/" + context.condition().id();
     }

@@ -66,6 +66,11 @@ public record PointContext(SessionContext parent, AgendaPoint point) {
         }
 
         @Override
+        public String title(PointContext context) {
+            return context.point().title();
+        }
+
+        @Override
         public String page(PointContext context) {
             return sessions.page(context.parent());
         }

@@ -72,6 +72,11 @@ public class RemoveTeamMember
     }
 
     @Override
+    public String title(Removal removal) {
+        return removal.username() + " · " + removal.subject().initiative().name();
+    }
+
+    @Override
     public String page(Removal removal) {
         return directorChangeAccess.page(removal.subject());
     }

@@ -23,7 +23,7 @@ import org.springframework.core.annotation.Order;
         operation = "contribution_receive",
         notice = "funding.receipts.noted",
         may = "receive")
-@CommandForm(title = "funding.receipts", lead = "funding.receipts.lead")
+@CommandForm(title = "funding.receipts", lead = "funding.receipts.lead", branching = true)
 public class RecordReceipt implements FormCommand<Contribution, Contribution> {
 
     private final MovementRecorder movements;

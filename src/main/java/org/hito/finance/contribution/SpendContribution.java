@@ -22,7 +22,7 @@ import org.springframework.core.annotation.Order;
         operation = "contribution_spend",
         notice = "funding.spendings.noted",
         may = "spend")
-@CommandForm(title = "funding.spendings", lead = "funding.spendings.lead")
+@CommandForm(title = "funding.spendings", lead = "funding.spendings.lead", branching = true)
 public class SpendContribution implements FormCommand<Contribution, Contribution> {
 
     private final MovementRecorder movements;

@@ -2,6 +2,7 @@ package org.hito.finance.contribution;
 
 import java.time.Clock;
 import java.time.Instant;
+import java.util.List;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
@@ -9,10 +10,14 @@ import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.command.ReasonRequest;
 import org.hito.command.Redirect;
+import org.hito.command.Target;
 import org.hito.finance.period.ClosedYearGuard;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
+import org.hito.platform.web.Amounts;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;
 
 /** Withdraws a pledge that will not be fulfilled. This is impossible once something has been received. */
@@ -33,6 +38,8 @@ public class WithdrawContribution implements InputCommand<Contribution, ReasonRe
     private final ContributionAuditWriter auditLog;
     private final Clock clock;
     private final ClosedYearGuard changes;
+    private final MessageSource messages;
+    private final Amounts amounts;
 
     WithdrawContribution(
             ContributionTable table,
@@ -40,13 +47,17 @@ public class WithdrawContribution implements InputCommand<Contribution, ReasonRe
             TeamAccess access,
             ContributionAuditWriter auditLog,
             Clock clock,
-            ClosedYearGuard changes) {
+            ClosedYearGuard changes,
+            MessageSource messages,
+            Amounts amounts) {
         this.table = table;
         this.projects = projects;
         this.access = access;
         this.auditLog = auditLog;
         this.clock = clock;
         this.changes = changes;
+        this.messages = messages;
+        this.amounts = amounts;
     }
 
     @Override
@@ -82,5 +93,11 @@ public class WithdrawContribution implements InputCommand<Contribution, ReasonRe
     @Override
     public Redirect redirect(Contribution contribution, None result, Redirect standard) {
         return standard.to("/initiatives/" + contribution.initiative() + "/funding");
+    }
+
+    @Override
+    public List<String> consequences(Contribution contribution, Target target) {
+        Object[] values = {amounts.of(contribution.amount(), contribution.currency()), contribution.purpose()};
+        return List.of(messages.getMessage("confirm.withdraw-pledge.amount", values, LocaleContextHolder.getLocale()));
     }
 }

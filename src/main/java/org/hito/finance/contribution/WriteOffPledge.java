@@ -1,6 +1,7 @@
 package org.hito.finance.contribution;
 
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.hito.command.CommandRoute;
@@ -14,7 +15,10 @@ import org.hito.form.typed.AmountParser;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
+import org.hito.platform.web.Amounts;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;
 
 /** Writes off some or all of what an organisation has pledged but not yet given, so that it is no longer expected. */
@@ -39,12 +43,22 @@ class WriteOffPledge implements InputCommand<Contribution, WriteOffPledge.Pledge
     private final ClosedYearGuard changes;
     private final CommunityCalendar calendar;
     private final TeamAccess team;
+    private final MessageSource messages;
+    private final Amounts amounts;
 
-    WriteOffPledge(PledgeEdits edits, ClosedYearGuard changes, CommunityCalendar calendar, TeamAccess team) {
+    WriteOffPledge(
+            PledgeEdits edits,
+            ClosedYearGuard changes,
+            CommunityCalendar calendar,
+            TeamAccess team,
+            MessageSource messages,
+            Amounts amounts) {
         this.edits = edits;
         this.changes = changes;
         this.calendar = calendar;
         this.team = team;
+        this.messages = messages;
+        this.amounts = amounts;
     }
 
     @Override
@@ -84,5 +98,14 @@ class WriteOffPledge implements InputCommand<Contribution, WriteOffPledge.Pledge
         BigDecimal amount =
                 typed.isBlank() ? null : AmountParser.read(typed, DECIMALS, "").orElse(BigDecimal.ZERO);
         return new PledgeWriteOff(amount, target.parameter("grounds"));
+    }
+
+    @Override
+    public List<String> consequences(Contribution contribution, Target target) {
+        BigDecimal amount = Objects.requireNonNullElse(fromPage(target).amount(), contribution.outstanding());
+        Object[] values = {
+            amounts.of(amount, contribution.currency()), amounts.of(contribution.outstanding(), contribution.currency())
+        };
+        return List.of(messages.getMessage("confirm.write-off-pledge.amount", values, LocaleContextHolder.getLocale()));
     }
 }

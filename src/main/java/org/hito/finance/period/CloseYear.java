@@ -1,6 +1,7 @@
 package org.hito.finance.period;
 
 import java.time.Clock;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
@@ -10,6 +11,7 @@ import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.Irreversible;
 import org.hito.command.Redirect;
+import org.hito.command.Target;
 import org.hito.form.FieldError;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
@@ -20,6 +22,8 @@ import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.http.HttpStatus;
 
 /**
@@ -49,6 +53,7 @@ public class CloseYear implements InputCommand<Initiative, CloseYear.YearToClose
     private final AuditLog auditLog;
     private final CurrentUser currentUser;
     private final Clock clock;
+    private final MessageSource messages;
 
     CloseYear(
             ClosedYears years,
@@ -57,7 +62,8 @@ public class CloseYear implements InputCommand<Initiative, CloseYear.YearToClose
             CommunityCalendar calendar,
             AuditLog auditLog,
             CurrentUser currentUser,
-            Clock clock) {
+            Clock clock,
+            MessageSource messages) {
         this.years = years;
         this.access = access;
         this.locks = locks;
@@ -65,6 +71,7 @@ public class CloseYear implements InputCommand<Initiative, CloseYear.YearToClose
         this.auditLog = auditLog;
         this.currentUser = currentUser;
         this.clock = clock;
+        this.messages = messages;
     }
 
     @Override
@@ -94,5 +101,12 @@ public class CloseYear implements InputCommand<Initiative, CloseYear.YearToClose
     @Override
     public Redirect redirect(Initiative initiative, ClosedYear closed, Redirect standard) {
         return standard.to(standard.path() + "?year=" + closed.year());
+    }
+
+    @Override
+    public List<String> consequences(Initiative initiative, Target target) {
+        Object[] values = {Objects.toString(target.parameter("year"), "")};
+        return List.of(
+                messages.getMessage("confirm.close-financial-year.year", values, LocaleContextHolder.getLocale()));
     }
 }

@@ -44,9 +44,16 @@ public class ClosedYearGuard {
         this.events = events;
     }
 
-    /** Leaves the field for the reasons out of a form, unless the initiative has a closed year. */
+    /** Leaves the field for the reasons out, unless a year is closed. The page then shows it to the director, for a date in that year. */
     public TaskForms.PreparedForm adjust(TaskForms.PreparedForm form, UUID initiative) {
-        return years.of(initiative).isEmpty() ? form.offering(form.schema().without(GROUNDS)) : form;
+        List<ClosedYear> closed = years.of(initiative);
+        if (closed.isEmpty()) {
+            return form.offering(form.schema().without(GROUNDS));
+        }
+        List<Integer> changeable = permission(closed).isGranted()
+                ? closed.stream().map(ClosedYear::year).toList()
+                : List.of();
+        return form.offering(form.schema().showingInYears(GROUNDS, changeable));
     }
 
     /**

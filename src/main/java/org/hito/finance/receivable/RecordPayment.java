@@ -32,7 +32,7 @@ import tools.jackson.databind.node.ObjectNode;
         operation = "charge_pay",
         may = "pay",
         notice = "charge.paid.noted")
-@CommandForm(title = "charge.pay", lead = "charge.pay.lead")
+@CommandForm(title = "charge.pay", lead = "charge.pay.lead", branching = true)
 public class RecordPayment implements FormCommand<Charge, Charge> {
 
     private final TeamAccess access;

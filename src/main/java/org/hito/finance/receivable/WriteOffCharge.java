@@ -1,17 +1,22 @@
 package org.hito.finance.receivable;
 
 import java.time.Clock;
+import java.util.List;
 import java.util.UUID;
 import org.hito.command.CommandRoute;
 import org.hito.command.Irreversible;
 import org.hito.command.None;
+import org.hito.command.Target;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
+import org.hito.platform.web.Amounts;
 import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
 import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -36,6 +41,8 @@ class WriteOffCharge implements FormCommand<Charge, None> {
     private final Clock clock;
     private final TeamAccess team;
     private final ChargedServices services;
+    private final MessageSource messages;
+    private final Amounts amounts;
 
     WriteOffCharge(
             ChargeChangeTable changes,
@@ -44,7 +51,9 @@ class WriteOffCharge implements FormCommand<Charge, None> {
             CurrentUser currentUser,
             Clock clock,
             TeamAccess team,
-            ChargedServices services) {
+            ChargedServices services,
+            MessageSource messages,
+            Amounts amounts) {
         this.changes = changes;
         this.auditLog = auditLog;
         this.events = events;
@@ -52,6 +61,8 @@ class WriteOffCharge implements FormCommand<Charge, None> {
         this.clock = clock;
         this.team = team;
         this.services = services;
+        this.messages = messages;
+        this.amounts = amounts;
     }
 
     @Override
@@ -86,5 +97,11 @@ class WriteOffCharge implements FormCommand<Charge, None> {
         services.writeOff(charge.id());
         auditLog.writtenOff(charge, grounds);
         events.publishEvent(new ChargeSettled(charge.id()));
+    }
+
+    @Override
+    public List<String> consequences(Charge charge, Target target) {
+        Object[] values = {amounts.of(charge.left(), charge.currency()), charge.firm(), charge.serviceName()};
+        return List.of(messages.getMessage("confirm.write-off.amount", values, LocaleContextHolder.getLocale()));
     }
 }

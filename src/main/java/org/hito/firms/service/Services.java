@@ -133,6 +133,11 @@ public class Services implements SubjectLoader<ClusterService> {
     }
 
     @Override
+    public String title(ClusterService service) {
+        return service.name();
+    }
+
+    @Override
     public String page(ClusterService service) {
         return "/services/" + service.id();
     }

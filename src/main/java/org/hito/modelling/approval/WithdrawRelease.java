@@ -51,6 +51,11 @@ class WithdrawRelease implements InputCommand<ModelRelease, ReasonRequest, Model
     }
 
     @Override
+    public String title(ModelRelease release) {
+        return release.description();
+    }
+
+    @Override
     public String page(ModelRelease release) {
         return release.path();
     }

@@ -6,6 +6,7 @@ import java.util.SortedMap;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.Irreversible;
+import org.hito.command.Target;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.platform.Permission;
@@ -66,7 +67,7 @@ public class ActivateRelease implements ButtonCommand<ModelRelease, ModelRelease
     }
 
     @Override
-    public List<String> consequences(ModelRelease release) {
+    public List<String> consequences(ModelRelease release, Target target) {
         return warnings.beforeActivating(release);
     }
 

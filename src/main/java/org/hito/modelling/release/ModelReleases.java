@@ -108,6 +108,11 @@ public class ModelReleases implements SubjectLoader<ModelRelease> {
     }
 
     @Override
+    public String title(ModelRelease release) {
+        return release.description();
+    }
+
+    @Override
     public String page(ModelRelease release) {
         return release.path();
     }

@@ -59,6 +59,11 @@ public class ActionAccess implements SubjectLoader<PlannedAction> {
     }
 
     @Override
+    public String title(PlannedAction subject) {
+        return subject.action().name();
+    }
+
+    @Override
     public String page(PlannedAction subject) {
         return "/initiatives/" + subject.year().initiative() + "/years/"
                 + subject.year().number() + "/actions/" + subject.action().id();

@@ -110,6 +110,11 @@ public class Enrolments implements SubjectLoader<Enrolment> {
     }
 
     @Override
+    public String title(Enrolment enrolment) {
+        return enrolment.firm();
+    }
+
+    @Override
     public String page(Enrolment enrolment) {
         return "/initiatives/" + enrolment.initiative() + "/enrolments";
     }

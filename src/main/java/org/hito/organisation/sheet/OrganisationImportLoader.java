@@ -74,6 +74,11 @@ public class OrganisationImportLoader implements SubjectLoader<OrganisationImpor
     }
 
     @Override
+    public String title(OrganisationImport file) {
+        return file.fileName();
+    }
+
+    @Override
     public String page(OrganisationImport file) {
         return "/actors/imports/" + file.id();
     }

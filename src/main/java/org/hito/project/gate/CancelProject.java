@@ -9,16 +9,20 @@ import org.hito.command.InputCommand;
 import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.command.ReasonRequest;
+import org.hito.command.Target;
 import org.hito.council.advisory.CloseConsultation;
 import org.hito.council.session.WithdrawUndecidedMatters;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
+import org.hito.platform.web.Amounts;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectModels;
 import org.hito.project.register.ProjectSheets;
 import org.hito.workflow.engine.Processes;
 import org.hito.workflow.task.TaskOperations;
 import org.hito.workflow.task.TaskRow;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
 
 /** Cancels a project at any stage, without waiting for its gate. Only an open vote of the council prevents it. */
 @CommandRoute(
@@ -38,6 +42,8 @@ class CancelProject implements InputCommand<Project, ReasonRequest, None> {
     private final CloseConsultation consultations;
     private final TaskOperations tasks;
     private final Processes processes;
+    private final MessageSource messages;
+    private final Amounts amounts;
 
     CancelProject(
             CancellationRule rule,
@@ -46,7 +52,9 @@ class CancelProject implements InputCommand<Project, ReasonRequest, None> {
             WithdrawUndecidedMatters matters,
             CloseConsultation consultations,
             TaskOperations tasks,
-            Processes processes) {
+            Processes processes,
+            MessageSource messages,
+            Amounts amounts) {
         this.rule = rule;
         this.decideGate = decideGate;
         this.sheets = sheets;
@@ -54,6 +62,8 @@ class CancelProject implements InputCommand<Project, ReasonRequest, None> {
         this.consultations = consultations;
         this.tasks = tasks;
         this.processes = processes;
+        this.messages = messages;
+        this.amounts = amounts;
     }
 
     @Override
@@ -91,5 +101,14 @@ class CancelProject implements InputCommand<Project, ReasonRequest, None> {
                 && open.stream()
                         .map(TaskRow::element)
                         .allMatch(it -> ProjectModels.DECISIONS.contains(it) || it.equals(ProjectModels.ON_HOLD));
+    }
+
+    @Override
+    public List<String> consequences(Project project, Target target) {
+        Object[] values = {
+            amounts.of(project.budget().released(), "COP"),
+            amounts.of(project.budget().total(), "COP")
+        };
+        return List.of(messages.getMessage("confirm.cancel-project.amount", values, LocaleContextHolder.getLocale()));
     }
 }

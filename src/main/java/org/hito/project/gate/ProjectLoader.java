@@ -41,6 +41,11 @@ class ProjectLoader implements SubjectLoader<Project>, ApiView<Project, ProjectV
     }
 
     @Override
+    public String title(Project project) {
+        return project.name();
+    }
+
+    @Override
     public String page(Project project) {
         return "/projects/" + project.id();
     }

@@ -38,7 +38,7 @@ import org.springframework.http.HttpStatus;
         operation = "spending_record",
         status = HttpStatus.CREATED,
         notice = "project.spent")
-@CommandForm(title = "project.spend", lead = "project.spend.lead")
+@CommandForm(title = "project.spend", lead = "project.spend.lead", branching = true)
 public class RecordSpending implements FormCommand<Project, Spending>, SubjectLoader<Project> {
 
     private final ProjectAccess access;

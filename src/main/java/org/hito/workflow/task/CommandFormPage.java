@@ -329,10 +329,11 @@ public class CommandFormPage {
         if (asks.getAsBoolean()) {
             return edited(pageLayout, preparedForm, typed, List.of(), model);
         }
-        return question == null
-                ? next
-                : new Confirmation(question, pageLayout.about(), pageLayout.path(), pageLayout.path(), typed)
-                        .show(model);
+        if (question == null) {
+            return next;
+        }
+        model.addAttribute("confirmedAnswers", browser.values(preparedForm, data, pageLayout.initiative()));
+        return new Confirmation(question, pageLayout.about(), pageLayout.path(), pageLayout.path(), typed).show(model);
     }
 
     /** Returns the plausibility warnings that the command raised. */

@@ -43,6 +43,9 @@ record FormCommandHandler<S, R>(
         Visit<S> visit = visit(request, model, false);
         String question = Confirmation.pending(definition.type(), visit.target.parameters())
                 .orElse(null);
+        if (question != null) {
+            model.addAttribute("consequences", definition.command().consequences(visit.subject, visit.target));
+        }
         return pages.sent(visit.layout, visit.form, upload, model, question, data -> forms.submit(
                         definition,
                         visit.target,

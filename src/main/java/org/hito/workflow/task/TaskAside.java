@@ -18,6 +18,16 @@ public interface TaskAside {
 
     List<Section> beside(TaskFacts task);
 
+    /** What the user needs to do the task, such as the number to call. The page shows it above the form. */
+    default List<Line> essentials(TaskFacts task) {
+        return List.of();
+    }
+
+    /** A team comment that one button records while the task stays open, such as "No answer yet". */
+    default Optional<String> quickComment(TaskFacts task) {
+        return Optional.empty();
+    }
+
     /** Replaces the model's documentation of the task where that does not fit the case, in the user's language. */
     default Optional<String> instructions(TaskFacts task) {
         return Optional.empty();

@@ -12,6 +12,7 @@ import org.hito.command.EditConflict;
 import org.hito.document.Documents;
 import org.hito.form.FieldError;
 import org.hito.form.FieldType;
+import org.hito.form.FormDataValidator;
 import org.hito.form.FormDocument;
 import org.hito.form.FormField;
 import org.hito.form.FormSchema;
@@ -24,6 +25,7 @@ import org.hito.platform.idempotency.Idempotency;
 import org.hito.workflow.task.TaskForms.PreparedForm;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 import org.springframework.util.MultiValueMap;
 import org.springframework.web.multipart.MultipartFile;
@@ -84,6 +86,13 @@ public class TaskBrowserForm {
         return FormView.of(preparedForm.schema(), data, errors, id -> document(initiative, id), messages, locale)
                 .withPrefillSources(earlierAnswers(preparedForm, initiative))
                 .withGrids(initiative == null ? Map.of() : grids.views(preparedForm.schema(), data, initiative));
+    }
+
+    /** The answers as text, for the user to check before confirming them. */
+    public List<FormValue> values(PreparedForm form, ObjectNode data, @Nullable UUID initiative) {
+        ObjectNode shown = FormDataValidator.overlay(form.schema(), data, form.initial());
+        return FormValues.of(
+                form.schema(), shown, id -> document(initiative, id), messages, LocaleContextHolder.getLocale());
     }
 
     /** Describes the other person's change to a stale form. */

@@ -39,6 +39,8 @@ public class TaskPage {
             List<Models.Next> next,
             @Nullable Instant draftSavedAt,
             List<TaskAside.Section> beside,
+            List<TaskAside.Line> essentials,
+            @Nullable String quickComment,
             @Nullable String elsewhere,
             Place place,
             boolean guest,
@@ -130,6 +132,13 @@ public class TaskPage {
                         .flatMap(it -> it.beside(row.facts()).stream())
                         .filter(it -> !it.lines().isEmpty())
                         .toList(),
+                visible.stream()
+                        .flatMap(it -> it.essentials(row.facts()).stream())
+                        .toList(),
+                visible.stream()
+                        .flatMap(it -> it.quickComment(row.facts()).stream())
+                        .findFirst()
+                        .orElse(null),
                 visible.stream()
                         .flatMap(it -> it.alternativePage(row.facts()).stream())
                         .findFirst()

@@ -6,15 +6,22 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hito.firms.question.FirmCalls;
 import org.hito.firms.question.FirmQuestion;
 import org.hito.firms.question.FirmQuestionTypes;
 import org.hito.firms.question.FirmQuestions;
+import org.hito.organisation.contact.Contact;
 import org.hito.organisation.contact.ContactMail;
+import org.hito.organisation.contact.ContactPerson;
+import org.hito.organisation.contact.Contacts;
 import org.hito.organisation.contact.ReachableContacts;
+import org.hito.organisation.register.Organisations;
+import org.hito.platform.RequestCache;
 import org.hito.platform.WorkingDays;
 import org.hito.platform.web.DateFormatter;
 import org.hito.workflow.task.TaskAside;
@@ -22,6 +29,7 @@ import org.hito.workflow.task.TaskFacts;
 import org.hito.workflow.task.TaskScope;
 import org.hito.workflow.task.TaskScopes;
 import org.hito.workflow.task.TaskSubjects;
+import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
@@ -40,6 +48,8 @@ class FirmCallTasks implements TaskScopes, TaskSubjects, TaskAside {
     private final ContactMail mail;
     private final DateFormatter dateFormatter;
     private final MessageSource messages;
+    private final Contacts firmContacts;
+    private final Organisations organisations;
 
     FirmCallTasks(
             FirmQuestions questions,
@@ -48,7 +58,9 @@ class FirmCallTasks implements TaskScopes, TaskSubjects, TaskAside {
             ReachableContacts contacts,
             ContactMail mail,
             DateFormatter dateFormatter,
-            MessageSource messages) {
+            MessageSource messages,
+            Contacts firmContacts,
+            Organisations organisations) {
         this.questions = questions;
         this.asks = asks;
         this.days = days;
@@ -56,6 +68,8 @@ class FirmCallTasks implements TaskScopes, TaskSubjects, TaskAside {
         this.mail = mail;
         this.dateFormatter = dateFormatter;
         this.messages = messages;
+        this.firmContacts = firmContacts;
+        this.organisations = organisations;
     }
 
     @Override
@@ -95,27 +109,68 @@ class FirmCallTasks implements TaskScopes, TaskSubjects, TaskAside {
 
     @Override
     public List<Section> beside(TaskFacts task) {
-        if (!task.process().equals(FirmCalls.PROCESS)) {
-            return List.of();
-        }
-        // A completed task outlives the question if its need or event is annulled.
-        List<FirmQuestion> found = questions.ofTasks(List.of(UUID.fromString(task.businessKey())));
-        if (found.isEmpty()) {
-            return List.of();
-        }
-        FirmQuestion it = found.get(0);
-        List<Line> lines = new ArrayList<>();
-        lines.add(new Line(
-                it.firm().name(),
-                text("business.call.contacts"),
-                "/actors/" + it.firm().id()));
-        lines.add(new Line(mailStatus(it), text("business.call.mails"), null));
-        asks.of(it)
-                .context(it)
-                .forEach(contextLine ->
-                        lines.add(new Line(contextLine.text(), contextLine.title(), contextLine.path())));
-        return List.of(new Section(text("business.call.about"), true, lines));
+        return question(task).map(this::background).toList();
     }
+
+    private Section background(FirmQuestion question) {
+        List<Line> lines = new ArrayList<>();
+        asks.of(question).context(question).forEach(it -> lines.add(new Line(it.text(), it.title(), it.path())));
+        lines.add(new Line(mailStatus(question), text("business.call.mails"), null));
+        return new Section(text("business.call.about"), true, lines);
+    }
+
+    @Override
+    public List<Line> essentials(TaskFacts task) {
+        return question(task).flatMap(it -> whomToCall(it).stream()).toList();
+    }
+
+    @Override
+    public Optional<String> quickComment(TaskFacts task) {
+        return task.process().equals(FirmCalls.PROCESS)
+                ? Optional.of(text("business.call.unanswered"))
+                : Optional.empty();
+    }
+
+    private List<Line> whomToCall(FirmQuestion question) {
+        UUID firm = question.firm().id();
+        List<Contact> readable = firmContacts.seen(organisations.known(firm)) ? firmContacts.of(firm) : List.of();
+        List<Line> lines = new ArrayList<>();
+        for (Contact contact : readable) {
+            ContactPerson person = contact.person();
+            if (contact.status() == Contact.Status.ACTIVE
+                    && person != null
+                    && person.phone() != null
+                    && !person.phone().isBlank()) {
+                lines.add(new Line(
+                        person.phone(),
+                        person.name() + " · " + text("ContactPurpose." + contact.purpose()),
+                        dial(person.phone())));
+            }
+        }
+        lines.add(new Line(
+                question.firm().name(),
+                text(lines.isEmpty() ? "business.call.no-phone" : "business.call.contacts"),
+                "/actors/" + firm));
+        return lines;
+    }
+
+    /** Null for a text that is more than a number, such as one with an extension. */
+    private static @Nullable String dial(String phone) {
+        String number = phone.replaceAll("[ ().-]", "");
+        return number.matches("[+]?[0-9]+") ? "tel:" + number : null;
+    }
+
+    /** Empty for other tasks, and for a completed one whose need or event was annulled. */
+    private Stream<FirmQuestion> question(TaskFacts task) {
+        return task.process().equals(FirmCalls.PROCESS)
+                ? RequestCache.read(
+                        new QuestionKey(task.businessKey()),
+                        () -> questions.ofTasks(List.of(UUID.fromString(task.businessKey()))))
+                        .stream()
+                : Stream.empty();
+    }
+
+    private record QuestionKey(String businessKey) {}
 
     /** Describes whether the firm can be mailed now. A contact who consented after the task was created is named. */
     private String mailStatus(FirmQuestion it) {

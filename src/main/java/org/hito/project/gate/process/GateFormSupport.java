@@ -15,6 +15,7 @@ import org.hito.project.gate.DecideGate;
 import org.hito.project.gate.DecideGate.Verdict;
 import org.hito.project.register.GateOutcome;
 import org.hito.project.register.GateResult;
+import org.hito.project.register.Project;
 import org.hito.project.register.Projects;
 import org.hito.project.register.process.ProjectKey;
 import org.hito.workflow.task.Answers;
@@ -63,16 +64,18 @@ class GateFormSupport {
                 json.createObjectNode().put("findings", text.substring(0, Math.min(text.length(), LONGEST))));
     }
 
-    /** Names the stage, and labels the option to cancel. Older copies of the form call it "Terminar", which reads as "finish". */
+    /** Names the stage and the money at stake, and labels the option to cancel. Older copies of the form call it "Terminar", which reads as "finish". */
     FormSchema labelled(TaskFacts task, FormSchema form) {
         FormOption cancel = new FormOption(GateOutcome.KILL.name(), text("confirm.cancel-project"));
         FormField decision = form.field("decision").orElseThrow();
         List<FormOption> options = decision.options().stream()
                 .map(it -> it.value().equals(cancel.value()) ? cancel : it)
                 .toList();
-        String stage = text(
-                "project.under-review",
-                text("Gate." + projects.get(ProjectKey.of(task)).gate()));
+        Project project = projects.get(ProjectKey.of(task));
+        String stage = text("project.under-review", text("Gate." + project.gate()));
+        if (options.stream().anyMatch(it -> it.value().equals(GateOutcome.GO.name()))) {
+            stage += " " + text("project.under-review.release", project.nextRelease());
+        }
         return form.withChoice(decision.path(), options)
                 .withHelp(decision.path(), (stage + " " + decision.help()).strip());
     }

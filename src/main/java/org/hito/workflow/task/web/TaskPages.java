@@ -14,6 +14,7 @@ import org.hito.form.FieldError;
 import org.hito.form.FormDataValidator;
 import org.hito.form.FormInvalid;
 import org.hito.form.HtmlFormDecoder;
+import org.hito.platform.AfterRequest;
 import org.hito.platform.ProblemException;
 import org.hito.platform.idempotency.Idempotency;
 import org.hito.workflow.engine.ModelFailure;
@@ -134,6 +135,7 @@ class TaskPages {
             }
             Optional<Confirmation> question = confirmations.pending(id, subject(taskDetails), preparedForm, typed);
             if (question.isPresent()) {
+                model.addAttribute("confirmedAnswers", browser.values(preparedForm, data, initiative));
                 return question.get().show(model);
             }
             if (!completeIfConfirmed(id, data, typed)) {
@@ -144,10 +146,15 @@ class TaskPages {
             response.setStatus(HttpStatus.UNPROCESSABLE_CONTENT.value());
             return edited(model, taskPage.show(id), preparedForm, typed, invalid.fieldErrors(), locale);
         } catch (ProblemException refused) {
-            if (!(refused instanceof ModelFailure)
-                    && refused.status() != HttpStatus.UNSUPPORTED_MEDIA_TYPE
-                    && refused.status() != HttpStatus.BAD_REQUEST) {
-                throw refused;
+            boolean correctable = refused instanceof ModelFailure
+                    || refused.status() == HttpStatus.UNSUPPORTED_MEDIA_TYPE
+                    || refused.status() == HttpStatus.BAD_REQUEST;
+            if (!correctable) {
+                if (refused.status() != HttpStatus.CONFLICT
+                        || !taskPage.show(id).state().workable()) {
+                    throw refused;
+                }
+                AfterRequest.rememberRejection(refused);
             }
             response.setStatus(refused.status().value());
             model.addAttribute("refused", refused);
