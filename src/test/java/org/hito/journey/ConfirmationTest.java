@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.springframework.web.util.HtmlUtils;
+import tools.jackson.databind.node.IntNode;
 
 /** Checks that pages ask for confirmation before an irreversible action, without needing JavaScript. */
 class ConfirmationTest extends ProjectJourney {
@@ -18,13 +19,13 @@ class ConfirmationTest extends ProjectJourney {
 
     @Test
     void cancellingAtAGateAsksFirst() {
-        String id = propose(Map.of());
+        String id = propose(Map.of("screeningCost", IntNode.valueOf(2_000_000)));
         String task = "/tasks/" + tasks("director", id).get(0).path("id").asString();
         assertThat(submitPage(422, task, "_confirmed", "", "decision", "KILL"))
-                .containsPattern("Avanzar libera [0-9.]+ pesos");
+                .contains("Seguir adelante libera 2.000.000 pesos");
 
         String question = submitPage(200, task, "_confirmed", "", "decision", "KILL", "grounds", GROUNDS);
-        assertThat(question).contains(">" + GROUNDS + "<");
+        assertThat(question).contains(">Sin &quot;aliado");
 
         assertThat(question).contains("¿Cancelar el proyecto?", "congelados").doesNotContain("<b>local");
         assertThat(project(id).path("status").asString()).isEqualTo("ACTIVE");
