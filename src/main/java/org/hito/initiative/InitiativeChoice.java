@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.platform.list.PageFilter;
+import org.hito.platform.list.RecordList;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
 import org.springframework.web.util.UriComponentsBuilder;
@@ -51,5 +53,21 @@ public record InitiativeChoice(List<Option> options, boolean many, String called
                 .replaceQueryParam("initiative", found.get(0).id())
                 .build()
                 .toUriString());
+    }
+
+    /** Adds the fields that choose an initiative to a list's filters. */
+    public void addTo(RecordList<?> list) {
+        if (many) {
+            list.filter(PageFilter.search("called", "list.initiative.search"));
+        }
+        list.filter(
+                isEmpty()
+                        ? PageFilter.hidden("initiative")
+                        : PageFilter.select(
+                                "initiative",
+                                "export.column.initiative",
+                                options.stream()
+                                        .map(it -> new PageFilter.Option(it.id().toString(), it.name()))
+                                        .toList()));
     }
 }

@@ -2,6 +2,8 @@ package org.hito.initiative;
 
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Schema;
+import org.hito.platform.list.PageFilter;
+import org.hito.platform.list.RecordList;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,5 +19,14 @@ public record InitiativeFilterParams(
 
     public InitiativeList.Filter toFilter() {
         return new InitiativeList.Filter(status, phase, q, Boolean.TRUE.equals(late), Boolean.TRUE.equals(mine));
+    }
+
+    /** Adds a field for each parameter to a list's filters. */
+    public static void addFieldsTo(RecordList<?> list) {
+        list.filter(PageFilter.search("q", "portfolio.filter.text"))
+                .filter(PageFilter.select("status", "initiatives.stage", InitiativeStatus.values(), "status"))
+                .filter(PageFilter.select("phase", "portfolio.filter.phase", Phase.values(), "Phase"))
+                .filter(PageFilter.checkbox("late", "portfolio.filter.late"))
+                .filter(PageFilter.checkbox("mine", "portfolio.cockpit.mine"));
     }
 }

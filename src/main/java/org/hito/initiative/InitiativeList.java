@@ -268,6 +268,11 @@ public class InitiativeList {
                 .list();
     }
 
+    /** Whether the current user is an administrator who may read no initiative. */
+    public boolean showsOnlyNames() {
+        return people.current().has(Role.ADMINISTRATOR) && visible().isEmpty();
+    }
+
     private record VisibleTo(UUID person) {}
 
     private static String where(Filter filter, @Nullable Cursor cursor) {

@@ -38,7 +38,7 @@ class HomeInBrowserIT {
             visitor.page.setViewportSize(width, height);
             List<String> urgent = visitor.open("/inbox")
                     .page
-                    .locator("[data-pending] a")
+                    .locator("a.row-title")
                     .allTextContents()
                     .subList(0, 3);
             visitor.open("/");

@@ -190,7 +190,7 @@ class MoneyCorrectionsTest {
         assertThat(money.get("/api/charges/" + charge).path("left").asLong()).isEqualTo(900);
         assertThat(table("payments").findValuesAsString("id")).containsExactly(right);
         assertThat(table("charges").at("/0/outstanding").asLong()).isEqualTo(900);
-        assertThat(money.page("/charges?initiative=" + money.stage.initiative()))
+        assertThat(money.page("/charges?status=&initiative=" + money.stage.initiative()))
                 .contains("900 COP", "100 COP");
 
         money.annul(200, "payment", right);

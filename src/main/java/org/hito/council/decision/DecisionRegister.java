@@ -9,15 +9,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hito.council.item.ItemSearchPrefilter;
 import org.hito.council.item.ItemSearchPrefilter.Candidates;
 import org.hito.council.item.ItemVisibilitySql;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.Cursor;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
 import org.hito.platform.RequestCache;
 import org.hito.platform.SearchPatterns;
+import org.hito.platform.list.ListSource;
+import org.hito.platform.list.SortKey;
+import org.hito.platform.list.SqlSource;
 import org.hito.platform.past.AsOfReader;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -44,9 +49,10 @@ public class DecisionRegister {
                     .formatted(SearchPatterns.plainSql("c.text"), ItemVisibilitySql.STANDS_ASIDE);
 
     private static final String ROUNDS =
-            "SELECT r.id FROM council_round r JOIN council_item i ON i.id = r.item WHERE r.status = 'CLOSED'";
+            "SELECT r.id, r.closed_at AS decided_at, r.outcome, i.title, i.initiative AS initiative_id"
+                    + " FROM council_round r JOIN council_item i ON i.id = r.item WHERE r.status = 'CLOSED'";
     private static final String SEEN = " AND " + ItemVisibilitySql.visibleCondition("r.id", "");
-    private static final String NEWEST_FIRST = " ORDER BY r.closed_at DESC, r.id DESC";
+
     private static final String REVIEW_DUE = " AND w.due <= :today AND newer.outcome IS NULL";
 
     private final JdbcClient jdbc;
@@ -72,14 +78,23 @@ public class DecisionRegister {
     }
 
     public PageOf<Decision> page(DecisionFilter filter, @Nullable String after, int limit) {
-        Cursor cursor = Cursor.parse(after, 2);
-        boolean byRound = filter.review() == null;
+        return rounds(filter).page(after, limit).with(this::loadDecisions);
+    }
+
+    /** The same decisions for the list page, converted a page at a time. */
+    public <T> ListSource<T> source(DecisionFilter filter, Function<List<Decision>, List<T>> conversion) {
+        return rounds(filter).with(ids -> conversion.apply(loadDecisions(ids)));
+    }
+
+    private SqlSource<UUID> rounds(DecisionFilter filter) {
         Candidates items = byWords.byFullText(filter.text() == null ? "" : filter.text());
-        var query = scope.bind(items.bind(jdbc.sql((byRound ? ROUNDS : DecisionRows.DECISIONS) + SEEN + where(filter)
-                        + (filter.text() == null ? "" : searchCondition(items))
-                        + (cursor == null ? "" : " AND (r.closed_at, r.id) < (:closedAt, :id)")
-                        + NEWEST_FIRST + " LIMIT :rows")))
-                .param("rows", limit + 1)
+        String select = (filter.review() == null ? ROUNDS : DecisionRows.DECISIONS)
+                + SEEN
+                + where(filter)
+                + (filter.text() == null ? "" : searchCondition(items));
+        return SqlSource.of(jdbc, select, (row, n) -> row.getObject("id", UUID.class))
+                .descending(SortKey.time("decided_at"))
+                .bind(it -> scope.bind(items.bind(it)))
                 .param("body", filter.body())
                 .param("initiative", filter.initiative())
                 .param(
@@ -93,25 +108,21 @@ public class DecisionRegister {
                                 : Timestamp.from(calendar.startOf(filter.to().plusDays(1))))
                 .param("words", filter.text() == null ? null : SearchPatterns.all(filter.text()))
                 .param("today", calendar.today());
-        if (cursor != null) {
-            query = query.param("closedAt", Timestamp.from(cursor.instant(0))).param("id", cursor.id(1));
-        }
-        List<Decision> found = byRound
-                ? loadDecisions(query.query(UUID.class).list())
-                : query.query(DecisionRows.ROW).list();
-        return PageOf.cut(found, limit, it -> Cursor.of(it.decidedAt(), it.id()));
     }
 
     /**
-     * Loads the decisions of these rounds. Planning this query takes four times as long as running it, so the ids are hidden
+     * Loads the decisions of these rounds, in their order. Planning this query takes four times as long as running it, so the ids are hidden
      * in a subquery and PostgreSQL reuses one plan for all users and filters.
      */
     private List<Decision> loadDecisions(List<UUID> seen) {
-        return scope.bind(jdbc.sql(
-                        DecisionRows.DECISIONS + " AND r.id = ANY (CAST((SELECT :rounds) AS uuid[]))" + NEWEST_FIRST))
+        Map<UUID, Decision> byId = scope
+                .bind(jdbc.sql(DecisionRows.DECISIONS + " AND r.id = ANY (CAST((SELECT :rounds) AS uuid[]))"))
                 .param("rounds", seen.toArray(UUID[]::new))
                 .query(DecisionRows.ROW)
-                .list();
+                .list()
+                .stream()
+                .collect(Collectors.toMap(Decision::id, it -> it));
+        return seen.stream().flatMap(it -> Stream.ofNullable(byId.get(it))).toList();
     }
 
     /**

@@ -18,7 +18,6 @@ import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.Initiatives;
 import org.hito.operation.plan.YearAction;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.PageOf;
 import org.hito.project.register.ProjectBoard;
 import org.hito.project.register.ProjectSummary;
 import org.hito.project.register.RunningProject;
@@ -100,9 +99,10 @@ public class StatusMarks {
                 .reduce(Level.ON_TRACK, Level::worse);
     }
 
-    /** For the columns of the project board, or its list of one stage. */
-    public Map<UUID, Mark> board(List<ProjectBoard.Column> columns, PageOf<ProjectSummary> list) {
-        return projects(Stream.concat(Stream.of(list), columns.stream().map(ProjectBoard.Column::cards))
+    /** For the columns of the project board. */
+    public Map<UUID, Mark> board(List<ProjectBoard.Column> columns) {
+        return projects(columns.stream()
+                .map(ProjectBoard.Column::cards)
                 .flatMap(it -> it.items().stream())
                 .map(ProjectSummary::id)
                 .toList());

@@ -25,6 +25,10 @@ class InitiativeRows {
      */
     record Line(InitiativeList.Row row, @Nullable PhaseProgressLine phases, @Nullable Health health, int lateBy) {
 
+        static Line unrated(InitiativeList.Row row) {
+            return new Line(row, null, null, 0);
+        }
+
         public Level level() {
             return health == null ? Level.NOT_APPLICABLE : health.overall();
         }
@@ -60,7 +64,7 @@ class InitiativeRows {
         return rows.stream()
                 .map(row -> row.whole()
                         ? new Line(row, frames.line(row), statuses.get(row.id()), delayCalculator.of(row))
-                        : new Line(row, null, null, 0))
+                        : Line.unrated(row))
                 .toList();
     }
 

@@ -221,7 +221,9 @@ public class LedgerEntries {
                 + (filter.funds() == null ? "" : " AND (project IS NOT NULL) = :ofProjects")
                 + (filter.project() == null ? "" : " AND project = :project")
                 + (filter.contribution() == null ? "" : " AND contribution = :contribution")
-                + (StringUtils.hasText(filter.q()) ? " AND " + searched + " LIKE ALL (:words)" : "");
+                + (StringUtils.hasText(filter.q())
+                        ? " AND (" + searched + " LIKE ALL (:words) OR abs(amount) = CAST(:amount AS numeric))"
+                        : "");
     }
 
     private StatementSpec bind(StatementSpec statement, @Nullable UUID initiative, LedgerFilter filter) {
@@ -234,6 +236,7 @@ public class LedgerEntries {
                 .param("ofProjects", filter.funds() == LedgerFilter.Funds.PROJECTS)
                 .param("project", filter.project())
                 .param("contribution", filter.contribution())
+                .param("amount", filter.searchedAmount())
                 .param("words", SearchPatterns.all(Objects.toString(filter.q(), "")));
     }
 }

@@ -1,8 +1,12 @@
 package org.hito.finance.ledger;
 
 import io.swagger.v3.oas.annotations.Parameter;
+import java.math.BigDecimal;
 import java.time.LocalDate;
+import java.util.Objects;
 import java.util.UUID;
+import java.util.stream.Stream;
+import org.hito.form.typed.AmountParser;
 import org.jspecify.annotations.Nullable;
 import org.springframework.format.annotation.DateTimeFormat;
 
@@ -13,7 +17,10 @@ public record LedgerFilter(
         @Parameter(description = "Only the entries of operations, or only those of projects") @Nullable Funds funds,
         @Nullable UUID project,
         @Nullable UUID contribution,
-        @Parameter(description = "Text in the concept, contributor, payee, contract, invoice or budget line") @Nullable
+        @Parameter(
+                        description =
+                                "Text in the concept, contributor, payee, contract, invoice or budget line, or an exact amount")
+                @Nullable
                 String q,
         @Parameter(description = "`true` lists the annulled entries instead") @Nullable Boolean annulled,
         @Parameter(description = "Only entries dated on or after this day")
@@ -38,5 +45,15 @@ public record LedgerFilter(
 
     public boolean listsAnnulled() {
         return Boolean.TRUE.equals(annulled);
+    }
+
+    /** The search text as an amount without sign or currency, or null if it is not one. */
+    @Nullable
+    BigDecimal searchedAmount() {
+        return Stream.of("COP", "USD", "EUR")
+                .flatMap(it -> AmountParser.read(Objects.toString(q, ""), 2, it).stream())
+                .findFirst()
+                .map(BigDecimal::abs)
+                .orElse(null);
     }
 }

@@ -114,11 +114,6 @@ public class ChargeReader implements SubjectLoader<Charge> {
                 .items();
     }
 
-    /** Returns the totals by currency. */
-    public List<ServiceIncome> sums(Filter filter) {
-        return table.sums(readableFilter(filter));
-    }
-
     /** The totals of an initiative that the caller has already checked access to. */
     public List<ServiceIncome> of(UUID initiative) {
         return table.sums(new ChargeTable.Filter(initiative, false, null, Set.of()));

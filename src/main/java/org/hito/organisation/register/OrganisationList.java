@@ -3,9 +3,10 @@ package org.hito.organisation.register;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.platform.Cursor;
 import org.hito.platform.SearchPatterns;
 import org.hito.platform.TaxId;
+import org.hito.platform.list.SortKey;
+import org.hito.platform.list.SqlSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -22,26 +23,29 @@ class OrganisationList {
         this.table = table;
     }
 
-    List<Organisation> page(OrganisationFilter filter, @Nullable Cursor after, int rows) {
+    SqlSource<Organisation> source(OrganisationFilter filter) {
         String digits = filter.text().replaceAll("[.\\s-]", "");
         String name = ClusterParticipant.normalised(SearchPatterns.withoutLegalForm(filter.text()));
         String longest = SearchPatterns.longest(name);
-        var query = jdbc.sql("SELECT * FROM organisation o WHERE merged_into IS NULL AND ("
-                        + (SearchPatterns.isIndexed(longest) ? "name_key LIKE :longest AND " : "")
-                        + "name_key LIKE ALL (:words)"
-                        + (digits.matches("[0-9]{3,11}")
-                                ? " OR tax_id LIKE :digits || '%' OR :digits LIKE tax_id || '_'"
-                                : "")
-                        + ")"
-                        + (filter.kind() == null ? "" : " AND kind = :kind")
-                        + (filter.size() == null ? "" : " AND size = :size")
-                        + (filter.municipality().isBlank() ? "" : " AND lower(municipality) = lower(:municipality)")
-                        + (filter.initiative() == null
-                                ? ""
-                                : " AND EXISTS (SELECT 1 FROM actor a WHERE a.organisation = o.id AND a.initiative = :initiative)")
-                        + (filter.taxId() == null ? "" : " AND id = CAST(:numbered AS uuid)")
-                        + (after == null ? "" : " AND (name_key, id) > (:key, :id)")
-                        + " ORDER BY name_key, id LIMIT :rows")
+        return SqlSource.of(
+                        jdbc,
+                        "SELECT * FROM organisation o WHERE merged_into IS NULL AND ("
+                                + (SearchPatterns.isIndexed(longest) ? "name_key LIKE :longest AND " : "")
+                                + "name_key LIKE ALL (:words)"
+                                + (digits.matches("[0-9]{3,11}")
+                                        ? " OR tax_id LIKE :digits || '%' OR :digits LIKE tax_id || '_'"
+                                        : "")
+                                + ")"
+                                + (filter.kind() == null ? "" : " AND kind = :kind")
+                                + (filter.size() == null ? "" : " AND size = :size")
+                                + (filter.municipality().isBlank()
+                                        ? ""
+                                        : " AND lower(municipality) = lower(:municipality)")
+                                + (filter.initiative() == null
+                                        ? ""
+                                        : " AND EXISTS (SELECT 1 FROM actor a WHERE a.organisation = o.id AND a.initiative = :initiative)")
+                                + (filter.taxId() == null ? "" : " AND id = CAST(:numbered AS uuid)"),
+                        OrganisationTable::row)
                 .param("words", SearchPatterns.all(name))
                 .param("longest", longest)
                 .param("digits", digits)
@@ -50,9 +54,7 @@ class OrganisationList {
                 .param("municipality", filter.municipality().strip())
                 .param("initiative", filter.initiative())
                 .param("numbered", withTaxId(filter.taxId()))
-                .param("rows", rows);
-        query = after == null ? query : query.param("key", after.part(0)).param("id", after.id(1));
-        return query.query(OrganisationTable::row).list();
+                .ascending(SortKey.normalised("name_key"));
     }
 
     /** Null if no organisation has this tax id, or if it is not a valid one. */

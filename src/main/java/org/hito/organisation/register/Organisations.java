@@ -25,12 +25,12 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeChoice;
 import org.hito.initiative.InitiativeChoices;
 import org.hito.initiative.Initiatives;
-import org.hito.platform.Cursor;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
 import org.hito.platform.Permission;
 import org.hito.platform.TaxId;
+import org.hito.platform.list.SqlSource;
 import org.hito.platform.past.AsOfReader;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -116,12 +116,15 @@ public class Organisations implements SubjectLoader<Organisation> {
 
     /** Filtering by an initiative that the reader may not see gives an empty page. */
     public PageOf<Organisation> page(OrganisationFilter filter, @Nullable String after, int limit) {
+        return source(filter).map(it -> it.page(after, limit)).orElseGet(PageOf::empty);
+    }
+
+    /** Empty if the filter names an initiative that the reader may not see. */
+    public Optional<SqlSource<Organisation>> source(OrganisationFilter filter) {
         requireReader();
-        if (filter.initiative() != null && seen(List.of(filter.initiative())).isEmpty()) {
-            return PageOf.empty();
-        }
-        List<Organisation> rows = list.page(filter, Cursor.parse(after, 2), limit + 1);
-        return PageOf.cut(rows, limit, it -> Cursor.of(ClusterParticipant.normalised(it.name()), it.id()));
+        return filter.initiative() != null && seen(List.of(filter.initiative())).isEmpty()
+                ? Optional.empty()
+                : Optional.of(list.source(filter));
     }
 
     /** The filter options for the current user. */

@@ -99,15 +99,23 @@ final class ListFilters<T> {
     }
 
     ListView.Form form() {
+        return form(filters(), sorts().findAny().isPresent());
+    }
+
+    ListView.Form formWithoutColumns() {
+        return form(list.pageFilters, false);
+    }
+
+    private ListView.Form form(List<PageFilter> filters, boolean sortable) {
         List<ListView.Field> fields =
-                new ArrayList<>(filters().stream().map(this::field).toList());
+                new ArrayList<>(filters.stream().map(this::field).toList());
         int active = (int) fields.stream().filter(ListFilters::isSet).count();
         List<String> cleared =
                 new ArrayList<>(fields.stream().map(ListView.Field::name).toList());
         cleared.add(url.name(ListParameters.AFTER));
         cleared.add(url.name(ListParameters.TOTALS));
         String clearPath = url.without(cleared);
-        if (sorts().findAny().isPresent()) {
+        if (sortable) {
             fields.add(sortField());
             cleared.add(url.name(ListParameters.SORT));
         }

@@ -5,7 +5,7 @@ import org.hito.platform.PageOf;
 import org.jspecify.annotations.Nullable;
 
 /** Supplies the rows of a list. The code that creates a source must check that the user may read all of its rows. */
-public abstract sealed class ListSource<T> permits ConvertedSource, MemorySource, SqlSource {
+public abstract sealed class ListSource<T> permits ConvertedSource, MemorySource, PagedSource, SqlSource {
 
     abstract boolean canSort(Column<?> column);
 

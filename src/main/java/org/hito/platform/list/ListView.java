@@ -20,6 +20,7 @@ public record ListView<T>(
         String caption,
         List<Heading> headings,
         List<Row<T>> rows,
+        List<Group<T>> groups,
         Form form,
         String count,
         List<Total> totals,
@@ -63,6 +64,12 @@ public record ListView<T>(
 
     /** @param control the type of the input, or {@code select} */
     public record Field(String name, String label, String control, String value, List<Option> options) {}
+
+    /** @param heading null for the only group of a list that is not grouped */
+    public record Group<T>(@Nullable String heading, List<Row<T>> rows) {}
+
+    /** The filters without the table, for {@code fragments/filter :: bar}. */
+    public record Filters(String id, String caption, Form form) {}
 
     public record Option(String value, String label) {}
 

@@ -3,9 +3,12 @@ package org.hito.platform.list;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.hito.platform.AsOfTime;
 import org.hito.platform.CommunityProfile;
 import org.hito.platform.PageOf;
@@ -86,6 +89,7 @@ public class Lists {
                 format.message(list.caption),
                 table.headings(query.sort(), url),
                 rows,
+                groups(query.sort() == null ? list.group : null, rows),
                 filters.form(),
                 format.message(summary.complete() ? "list.count" : "list.count.more", summary.count()),
                 totals(query, summary),
@@ -96,6 +100,27 @@ public class Lists {
                 url.without(List.of()),
                 rows.stream().anyMatch(it -> it.id() != null) ? actions : List.of(),
                 list.empty);
+    }
+
+    <T> ListView.Filters filters(RecordList<T> list, Model model) {
+        ListFilters<T> filters =
+                new ListFilters<>(list, new ListParameters(request, list.prefix, list.presets), format);
+        if (list.exported) {
+            offerExport(list, filters.query(community.zone()), model);
+        }
+        return new ListView.Filters("list-" + list.name, format.message(list.caption), filters.formWithoutColumns());
+    }
+
+    private <T> List<ListView.Group<T>> groups(@Nullable Function<T, String> headingKey, List<ListView.Row<T>> rows) {
+        if (headingKey == null) {
+            return List.of(new ListView.Group<>(null, rows));
+        }
+        Map<String, List<ListView.Row<T>>> byKey = rows.stream()
+                .collect(Collectors.groupingBy(
+                        it -> headingKey.apply(it.item()), LinkedHashMap::new, Collectors.toList()));
+        return byKey.entrySet().stream()
+                .map(it -> new ListView.Group<>(format.message(it.getKey()), it.getValue()))
+                .toList();
     }
 
     private static <T> void offerExport(RecordList<T> list, ListQuery<T> query, Model model) {

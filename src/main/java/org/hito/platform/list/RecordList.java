@@ -43,6 +43,9 @@ public final class RecordList<T> {
     @Nullable
     RecordType recordType;
 
+    @Nullable
+    Function<T, String> group;
+
     boolean writable;
     boolean exported = true;
 
@@ -196,6 +199,12 @@ public final class RecordList<T> {
         return this;
     }
 
+    /** Puts the rows under headings while no column sorts them. The source must return the rows of a group together. */
+    public RecordList<T> groupedBy(Function<T, String> headingKey) {
+        group = headingKey;
+        return this;
+    }
+
     public RecordList<T> withoutExport() {
         exported = false;
         return this;
@@ -216,6 +225,11 @@ public final class RecordList<T> {
         ListView<T> view = lists.read(this, model);
         model.addAttribute(attribute, view);
         return view;
+    }
+
+    /** For a board or a timeline: adds the handler's filters as {@code filters} and offers the export, but reads no rows. */
+    public void addFiltersTo(Model model) {
+        model.addAttribute("filters", lists.filters(this, model));
     }
 
     boolean canSort(Column<T> column) {

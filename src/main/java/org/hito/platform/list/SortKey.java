@@ -50,6 +50,11 @@ public final class SortKey {
                 Type.TEXT);
     }
 
+    /** A short text that is stored for sorting. It is compared as it is, so its index applies. */
+    public static SortKey normalised(String sql) {
+        return new SortKey(sql, Type.TEXT);
+    }
+
     static SortKey id(String sql) {
         return new SortKey(sql, Type.ID);
     }

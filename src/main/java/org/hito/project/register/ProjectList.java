@@ -22,6 +22,8 @@ import org.hito.platform.RequestCache;
 import org.hito.platform.SearchPatterns;
 import org.hito.platform.StoredEnum;
 import org.hito.platform.database.IdConditions;
+import org.hito.platform.list.SortKey;
+import org.hito.platform.list.SqlSource;
 import org.hito.project.register.ProjectSummary.Money;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -87,6 +89,17 @@ public class ProjectList {
         return cut(rows, limit);
     }
 
+    /** The same projects for the list page. */
+    public SqlSource<ProjectSummary> source(ProjectFilter filter) {
+        String where = " WHERE " + ProjectAccess.SEEN + conditions(filter)
+                + (filter.stage() == null ? "" : " AND " + STAGE + " = :stage");
+        return SqlSource.of(jdbc, SELECT + where, this::summary)
+                .countedBy("SELECT p.id, p.proposed_at FROM project p" + where)
+                .bind(it -> bind(access.bind(it), filter))
+                .param("stage", name(filter.stage()))
+                .descending(SortKey.time("proposed_at"));
+    }
+
     /**
      * Returns the first page of every stage, ignoring the filter's stage. It uses one statement, because planning takes
      * longer than executing.
@@ -113,12 +126,17 @@ public class ProjectList {
 
     /** Applies every part of the filter except the stage. */
     private JdbcClient.StatementSpec filtered(ProjectFilter filter, String select, String rest) {
-        return visibleQuery(
-                        select,
-                        (filter.initiative() == null ? "" : " AND p.initiative = :initiative")
-                                + (filter.status() == null ? "" : " AND p.status = :status")
-                                + (filter.kind() == null ? "" : " AND p.kind = :kind")
-                                + rest)
+        return bind(visibleQuery(select, conditions(filter) + rest), filter);
+    }
+
+    private static String conditions(ProjectFilter filter) {
+        return (filter.initiative() == null ? "" : " AND p.initiative = :initiative")
+                + (filter.status() == null ? "" : " AND p.status = :status")
+                + (filter.kind() == null ? "" : " AND p.kind = :kind");
+    }
+
+    private static JdbcClient.StatementSpec bind(JdbcClient.StatementSpec statement, ProjectFilter filter) {
+        return statement
                 .param("initiative", filter.initiative())
                 .param("status", name(filter.status()))
                 .param("kind", name(filter.kind()));

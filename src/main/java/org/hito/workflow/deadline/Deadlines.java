@@ -106,14 +106,16 @@ public class Deadlines {
                 .list();
     }
 
-    /** Counts the rows of another query and the current user's pending work in one statement, up to a cap. */
-    public int countPendingWith(String other, UnaryOperator<StatementSpec> parameters, int cap) {
+    /** Counts the rows of another query and the current user's work that is due by a day in one statement, up to a cap. */
+    public int countPendingWith(String other, UnaryOperator<StatementSpec> parameters, LocalDate until, int cap) {
         List<DeadlineSource> chosen = ownedByUser().toList();
         String rows = chosen.stream()
-                .map(it -> " UNION ALL SELECT 1 " + ACTIVE.formatted(it.rows(), isPending(it)))
+                .map(it -> " UNION ALL SELECT 1 "
+                        + ACTIVE.formatted(it.rows(), isPending(it) + " AND d.day <= (SELECT :until)"))
                 .collect(Collectors.joining());
         return parameters
                 .apply(bind(COUNT.formatted(other, withCachedPlan(rows), cap), chosen))
+                .param("until", until)
                 .query(Integer.class)
                 .single();
     }

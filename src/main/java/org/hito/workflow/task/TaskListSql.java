@@ -110,9 +110,13 @@ final class TaskListSql {
                         FREE + " AND t.form <> ALL (:without)"));
     }
 
-    /** Selects their ids: all of them, or at least as many as the cap. */
+    /** Selects the ids of those due before {@code :dueBefore}: all of them, or at least as many as the cap. */
     static String ids(Audience.PersonKeys personKeys, int cap) {
-        return atMost(cap, "SELECT DISTINCT task FROM (" + first(personKeys, KEYS, ROWS, "", FREE) + ") AS found");
+        return atMost(
+                cap,
+                "SELECT DISTINCT task FROM ("
+                        + first(personKeys, KEYS, ROWS, "AND a.due < (SELECT CAST(:dueBefore AS timestamptz))", FREE)
+                        + ") AS found");
     }
 
     private static String first(Audience.PersonKeys personKeys, String keys, String rows, String on, String which) {

@@ -15,6 +15,7 @@ import org.hito.platform.Cursor;
 import org.hito.platform.PageOf;
 import org.hito.workflow.deadline.Deadline;
 import org.hito.workflow.deadline.Deadlines;
+import org.hito.workflow.deadline.Urgency;
 import org.hito.workflow.task.MyTasks;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -143,5 +144,9 @@ public class PendingWork {
                 it.overdue(),
                 false,
                 it.path());
+    }
+
+    public Urgency urgency(PendingItem item) {
+        return Urgency.of(item.due(), item.overdue(), calendar.today());
     }
 }

@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.workflow.deadline.Urgency;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +20,7 @@ public record TaskListFilter(String type, @Nullable UUID initiative, @Nullable D
     public enum DueWithin {
         OVERDUE(-1),
         TODAY(0),
-        WEEK(7),
+        WEEK(Urgency.WEEK_DAYS),
         MONTH(30);
 
         private final int days;

@@ -103,6 +103,11 @@ class ListExportIT {
     @ParameterizedTest
     @ValueSource(
             strings = {
+                "/actors",
+                "/initiatives",
+                "/projects",
+                "/decisions",
+                "/initiatives/{initiative}/projects?view=table",
                 "/findings?q=a",
                 "/audit/waivers?from=2020-01-01",
                 "/audit/corrections",

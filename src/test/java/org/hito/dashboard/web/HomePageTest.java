@@ -41,17 +41,23 @@ class HomePageTest {
                 "auditor",
                 "admin"
             })
-    void theMenuCountsTheRowsOfTheList(String user) {
+    void theMenuCountsTheRowsThatAreOverdueOrDueThisWeek(String user) {
         int rows = new Api(mvc, as)
                 .get(as.view(user).id(), "/api/inbox?limit=100")
                 .required("items")
                 .size();
         String inbox = page(user, "/inbox");
 
-        assertThat(all(inbox, "(data-pending)")).hasSize(Math.min(rows, PageLimit.DEFAULT));
+        int urgent = new Api(mvc, as)
+                .get(as.view(user).id(), "/api/inbox?limit=100&due=WEEK")
+                .required("items")
+                .size();
+        assertThat(all(inbox, "(row-title)")).hasSize(Math.min(rows, PageLimit.DEFAULT));
+        assertThat(all(inbox.split(">Más adelante<", 2)[0], "(row-title)"))
+                .hasSize(Math.min(urgent, PageLimit.DEFAULT));
         for (String page : List.of(inbox, page(user, "/"))) {
             assertThat(all(page, "class=\"count\"><span aria-hidden=\"true\">([^<]+)"))
-                    .isEqualTo(rows == 0 ? List.of() : List.of(String.valueOf(rows)));
+                    .isEqualTo(urgent == 0 ? List.of() : List.of(String.valueOf(urgent)));
         }
     }
 

@@ -148,6 +148,17 @@ class ListsTest {
                 .isEqualTo(view(query, new MemorySource<>(all)).totals());
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", "sort=name", "sort=-amount", "status=OPEN"})
+    void aPagedSourceSortsAndFiltersAcrossItsPages(String query) {
+        SqlSource<Item> rows = source(230);
+
+        assertThat(allPages(query, new PagedSource<Item>(rows::page)))
+                .hasSizeGreaterThan(50)
+                .isEqualTo(
+                        allPages(query, new MemorySource<>(rows.page(null, 1000).items())));
+    }
+
     @Test
     void sortsAlphabeticallyWithAbsentValuesLast() {
         assertThat(view("sort=name", source(5)).items())

@@ -2,25 +2,16 @@ package org.hito.council.decision.web;
 
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import java.util.Optional;
 import java.util.UUID;
 import org.hito.council.body.Bodies;
 import org.hito.council.decision.Decision;
-import org.hito.council.decision.DecisionFilter;
 import org.hito.council.decision.DecisionRegister;
 import org.hito.council.decision.VotingRecordQuery;
-import org.hito.council.item.ItemTitles;
 import org.hito.council.round.RoundAccess;
 import org.hito.council.round.web.RoundPageModel;
-import org.hito.council.rule.Outcome;
-import org.hito.initiative.InitiativeChoice;
-import org.hito.initiative.InitiativeChoices;
 import org.hito.platform.Ids;
-import org.hito.platform.PageLimit;
 import org.hito.platform.past.TodayOnly;
 import org.hito.platform.web.ExpensiveExport;
-import org.hito.platform.web.ListExport;
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -28,11 +19,9 @@ import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** The pages of the decision register: the list, a decision with its successor and review date, and members' voting records. */
+/** The pages of the decision register: its export, a decision with its successor and review date, and members' voting records. */
 @Controller
 class DecisionPages {
-
-    private static final int ROWS = 30;
 
     private final DecisionRegister register;
     private final DecisionViews views;
@@ -41,9 +30,7 @@ class DecisionPages {
     private final VotingRecordQuery members;
     private final MemberViews memberViews;
     private final Bodies bodies;
-    private final InitiativeChoices initiatives;
     private final RoundPageModel roundPage;
-    private final ItemTitles titles;
 
     DecisionPages(
             DecisionRegister register,
@@ -53,9 +40,7 @@ class DecisionPages {
             VotingRecordQuery members,
             MemberViews memberViews,
             Bodies bodies,
-            InitiativeChoices initiatives,
-            RoundPageModel roundPage,
-            ItemTitles titles) {
+            RoundPageModel roundPage) {
         this.register = register;
         this.views = views;
         this.rounds = rounds;
@@ -63,44 +48,7 @@ class DecisionPages {
         this.members = members;
         this.memberViews = memberViews;
         this.bodies = bodies;
-        this.initiatives = initiatives;
         this.roundPage = roundPage;
-        this.titles = titles;
-    }
-
-    @GetMapping("/decisions")
-    String list(
-            @ModelAttribute DecisionQuery asked,
-            @RequestParam(required = false) @Nullable String called,
-            @RequestParam(required = false) @Nullable String after,
-            Model model) {
-        DecisionFilter filter = asked.filter();
-        InitiativeChoice choice = initiatives.seen("", filter.initiative(), called);
-        Optional<String> chosen = choice.urlOfSingleMatch("/decisions");
-        if (chosen.isPresent()) {
-            return "redirect:" + chosen.get();
-        }
-        model.addAttribute("page", register.page(filter, after, ROWS).with(views::of));
-        model.addAttribute("filter", filter);
-        model.addAttribute("filtered", !filter.equals(DecisionFilter.ALL));
-        model.addAttribute("more", asked.more() || called != null && !called.isBlank());
-        model.addAttribute("asked", asked.query());
-        model.addAttribute("outcomes", Outcome.values());
-        model.addAttribute("reviews", DecisionFilter.Review.values());
-        model.addAttribute("bodies", bodies.all());
-        model.addAttribute("initiatives", choice);
-        ListExport.offer(model, "decisions", next -> register.page(filter, next, PageLimit.MAX)
-                        .with(views::of))
-                .column("date", it -> it.decidedAt())
-                .column("title", it -> titles.say(it.title()))
-                .column("initiative", it -> it.initiative(), it -> it.name())
-                .column("council", it -> it.body().name())
-                .column("outcome", it -> it.outcome())
-                .column("elected", it -> it.chosen())
-                .column("open-conditions", it -> it.pending())
-                .column("review", it -> it.review(), it -> it.date())
-                .column("warning", it -> it.integrityWarning());
-        return "council/decisions";
     }
 
     @TodayOnly

@@ -5,7 +5,6 @@ import java.time.format.DateTimeParseException;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import org.hito.council.decision.DecisionFilter;
 import org.hito.council.rule.Outcome;
@@ -59,13 +58,6 @@ record DecisionQuery(
         parameters().forEach((name, value) -> query.queryParam(name, "{" + name + "}"));
         String built = query.encode().buildAndExpand(parameters()).toUriString();
         return built.isEmpty() ? "" : built.substring(1);
-    }
-
-    /** Whether any filter other than search terms and outcome is set. */
-    boolean more() {
-        Map<String, String> queryParameters = parameters();
-        queryParameters.keySet().removeAll(Set.of("q", "outcome"));
-        return !queryParameters.isEmpty();
     }
 
     private static void put(Map<String, String> queryParameters, String name, @Nullable String value) {

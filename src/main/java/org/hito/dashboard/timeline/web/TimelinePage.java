@@ -7,11 +7,11 @@ import org.hito.dashboard.timeline.Timeline;
 import org.hito.dashboard.timeline.Timeline.Line;
 import org.hito.initiative.InitiativeFilterParams;
 import org.hito.initiative.InitiativeList.Filter;
-import org.hito.initiative.InitiativeStatus;
-import org.hito.initiative.Phase;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
+import org.hito.platform.list.Lists;
+import org.hito.platform.list.RecordList;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -34,10 +34,12 @@ class TimelinePage {
 
     private final Timeline timeline;
     private final CommunityCalendar calendar;
+    private final Lists lists;
 
-    TimelinePage(Timeline timeline, CommunityCalendar calendar) {
+    TimelinePage(Timeline timeline, CommunityCalendar calendar, Lists lists) {
         this.timeline = timeline;
         this.calendar = calendar;
+        this.lists = lists;
     }
 
     @GetMapping("/cockpit")
@@ -47,10 +49,10 @@ class TimelinePage {
         PageOf<Line> page = timeline.page(filter, after, PageLimit.DEFAULT, WAITING);
         List<Line> lines = page.items().stream().sorted(LATEST_FIRST).toList();
         TimeAxis axis = new TimeAxis(TimelineBar.days(lines, calendar), calendar.today());
-        model.addAttribute("filter", filter);
+        RecordList<Line> list = lists.of("initiatives", lines).withoutExport();
+        InitiativeFilterParams.addFieldsTo(list);
+        list.addFiltersTo(model);
         model.addAttribute("filtered", !filter.equals(Filter.ALL));
-        model.addAttribute("statuses", InitiativeStatus.values());
-        model.addAttribute("phases", Phase.values());
         List<TimelineBar> ways =
                 lines.stream().map(it -> TimelineBar.of(it, axis, calendar)).toList();
         model.addAttribute("ways", ways);

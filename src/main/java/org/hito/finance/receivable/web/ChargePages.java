@@ -80,7 +80,7 @@ class ChargePages {
                 .empty("coins", "charge.empty.title", "charge.empty.text")
                 .addTo(model);
         settled.preload(page.items().stream().map(Charge::initiative).toList());
-        model.addAttribute("sums", charges.sums(filter));
+
         return "finance/charges";
     }
 
@@ -101,6 +101,7 @@ class ChargePages {
         list.money("balance", Charge::left, Charge::currency)
                 .heading("charge.left")
                 .sql("amount - paid")
+                .total("currency")
                 .pageOnly();
         list.text("currency", Charge::currency).exportOnly();
         list.date("due", Charge::payBy).sql("pay_by");

@@ -62,11 +62,6 @@ public record OrganisationQuery(
         return built.isEmpty() ? "" : built.substring(1);
     }
 
-    /** Whether it filters by more than search terms and kind. */
-    public boolean more() {
-        return !(text(size) + text(municipality) + text(initiative)).isEmpty();
-    }
-
     private static String text(@Nullable String value) {
         return value == null ? "" : value.strip();
     }

@@ -8,7 +8,10 @@ import org.hito.initiative.InitiativeChoice;
 import org.hito.initiative.InitiativeChoices;
 import org.hito.initiative.Team;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.PageLimit;
+import org.hito.platform.list.Lists;
+import org.hito.platform.list.PageFilter;
+import org.hito.platform.list.PagedSource;
+import org.hito.platform.list.RecordList;
 import org.hito.platform.web.ListExport;
 import org.hito.workflow.task.InAppNotifications;
 import org.hito.workflow.task.PendingActionCollector;
@@ -23,7 +26,7 @@ import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** Shows the current user's pending work. Notifications appear only above the unfiltered list. */
+/** Shows the current user's pending work. Notifications appear only with the unfiltered list. */
 @Controller
 class TaskListPage {
 
@@ -36,6 +39,7 @@ class TaskListPage {
     private final InitiativeChoices choices;
     private final Team team;
     private final CurrentUser currentUser;
+    private final Lists lists;
 
     TaskListPage(
             PendingWork work,
@@ -44,7 +48,8 @@ class TaskListPage {
             PendingActionCollector pendingActionCollector,
             InitiativeChoices choices,
             Team team,
-            CurrentUser currentUser) {
+            CurrentUser currentUser,
+            Lists lists) {
         this.work = work;
         this.views = views;
         this.inAppNotifications = inAppNotifications;
@@ -52,6 +57,7 @@ class TaskListPage {
         this.choices = choices;
         this.team = team;
         this.currentUser = currentUser;
+        this.lists = lists;
     }
 
     @GetMapping("/inbox")
@@ -61,7 +67,6 @@ class TaskListPage {
             @RequestParam(required = false) TaskListFilter.@Nullable DueWithin due,
             @RequestParam(required = false) @Nullable String scope,
             @RequestParam(required = false) @Nullable String called,
-            @RequestParam(required = false) @Nullable String after,
             Model model) {
         TaskListFilter filter = work.filter(type, initiative, due, scope);
         InitiativeChoice choice = choices.seen(" AND " + InitiativeAccess.SEES_ANY, initiative, called);
@@ -73,9 +78,6 @@ class TaskListPage {
         List<SavedView> saved = views.mine();
         model.addAttribute("filter", filter);
         model.addAttribute("filtered", filtered);
-        model.addAttribute("choice", choice);
-        model.addAttribute("types", work.types());
-        model.addAttribute("periods", TaskListFilter.DueWithin.values());
         model.addAttribute("views", saved);
         model.addAttribute(
                 "view",
@@ -88,15 +90,33 @@ class TaskListPage {
                 team.membershipsIfFew(currentUser.person())
                         .map(it -> !it.isEmpty())
                         .orElse(true));
-        model.addAttribute("pending", work.page(filter, after, PageLimit.DEFAULT));
+        list(filter, choice).addTo(model);
         model.addAttribute("notices", filtered ? List.of() : inAppNotifications.mine(NOTICES));
         model.addAttribute("awaited", filtered ? List.of() : pendingActionCollector.mine());
-        ListExport.offer(model, "tasks", next -> work.page(filter, next, PageLimit.MAX))
-                .column("title", PendingItem::title)
-                .column("pending-type", it -> ListExport.text("deadline.kind." + it.type()))
-                .column("description", PendingItem::about)
-                .column("due", PendingItem::due)
-                .column("overdue", PendingItem::overdue);
         return "workflow/inbox";
+    }
+
+    private RecordList<PendingItem> list(TaskListFilter filter, InitiativeChoice choice) {
+        RecordList<PendingItem> list =
+                lists.of("tasks", new PagedSource<PendingItem>((after, limit) -> work.page(filter, after, limit)));
+        list.text("title", PendingItem::title).link(PendingItem::url);
+        list.text("pending-type", it -> ListExport.text("deadline.kind." + it.type()))
+                .note(it -> it.claimed() ? ListExport.text("inbox.taken") : null);
+        list.text("description", PendingItem::about).heading("pending.about").drawnBy("workflow/inbox :: about");
+        list.date("due", PendingItem::due).lateIf(PendingItem::overdue).drawnBy("workflow/inbox :: due");
+        list.flag("overdue", PendingItem::overdue).exportOnly();
+        choice.addTo(list);
+        return list.filter(PageFilter.select("type", "pending.type", options(work.types(), "deadline.kind.")))
+                .filter(PageFilter.select("due", "pending.due", TaskListFilter.DueWithin.values(), "pending.due"))
+                .filter(PageFilter.select(
+                        "scope", "pending.scope", options(List.of("mine", "available"), "pending.scope.")))
+                .groupedBy(it -> "pending.group." + work.urgency(it))
+                .empty("inbox", "inbox.empty.title", "inbox.empty.text");
+    }
+
+    private static List<PageFilter.Option> options(List<String> values, String keyPrefix) {
+        return values.stream()
+                .map(it -> new PageFilter.Option(it, ListExport.text(keyPrefix + it)))
+                .toList();
     }
 }
