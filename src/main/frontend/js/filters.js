@@ -48,6 +48,8 @@ function show(form, fresh) {
     kept.before(...siblings.slice(0, siblings.indexOf(twin)));
     kept.after(...siblings.slice(siblings.indexOf(twin) + 1));
   }
+  // One filter can narrow the choices of another.
+  for (const select of form.querySelectorAll("select:not(:focus)")) select.replaceWith(fresh.elements[select.name] ?? select);
   form.querySelector("[role=status]")?.replaceChildren(count ?? "");
   const main = document.querySelector("main");
   htmx.process(main);

@@ -52,6 +52,7 @@ class AssuranceMenu {
     @Bean
     SectionPage proofSectionPage(RoundAccess rounds) {
         return SectionPage.of(InitiativeSection.HISTORY, 30, "proof.offer.title", "/proof")
+                .onlyInItsSection()
                 .when(Reader::seesWork)
                 .when(reader -> !rounds.areRestricted(reader.initiative().id()));
     }

@@ -51,7 +51,7 @@ public final class InitiativeMenu {
         boolean current = open != null && open.section() == section;
         List<SectionPage> visible = declared.stream()
                 .filter(it -> it.section() == section
-                        && (current || !it.rare())
+                        && (current || it.listing() == SectionPage.Listing.ALWAYS)
                         && it.condition().test(reader))
                 .toList();
         Set<String> used = withRecords.apply(

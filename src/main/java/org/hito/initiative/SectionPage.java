@@ -19,7 +19,14 @@ public record SectionPage(
         Function<Initiative, String> url,
         Predicate<Reader> condition,
         List<String> included,
-        boolean rare) {
+        Listing listing) {
+
+    /** When the menu lists a page. */
+    public enum Listing {
+        ALWAYS,
+        IN_ITS_SECTION,
+        WITH_RECORDS
+    }
 
     /** The current user's relation to an initiative. */
     public record Reader(Initiative initiative, InitiativeAccess.Sight sight, boolean recused) {
@@ -44,19 +51,28 @@ public record SectionPage(
     }
 
     public static SectionPage of(InitiativeSection section, int order, String label, Function<Initiative, String> url) {
-        return new SectionPage(section, order, label, url, reader -> true, List.of(), false);
+        return new SectionPage(section, order, label, url, reader -> true, List.of(), Listing.ALWAYS);
     }
 
     public SectionPage when(Predicate<Reader> required) {
-        return new SectionPage(section, order, label, url, condition.and(required), included, rare);
+        return new SectionPage(section, order, label, url, condition.and(required), included, listing);
     }
 
     public SectionPage including(String... suffixes) {
-        return new SectionPage(section, order, label, url, condition, List.of(suffixes), rare);
+        return new SectionPage(section, order, label, url, condition, List.of(suffixes), listing);
     }
 
     /** Few chambers use it, so it waits behind "More" until the record type that is listed on it has a record. */
     public SectionPage rarelyUsed() {
-        return new SectionPage(section, order, label, url, condition, included, true);
+        return new SectionPage(section, order, label, url, condition, included, Listing.WITH_RECORDS);
+    }
+
+    /** For a condition that runs a query, which the pages of other sections should not pay for. */
+    public SectionPage onlyInItsSection() {
+        return new SectionPage(section, order, label, url, condition, included, Listing.IN_ITS_SECTION);
+    }
+
+    boolean rare() {
+        return listing == Listing.WITH_RECORDS;
     }
 }

@@ -3,6 +3,7 @@ package org.hito.council.advisory;
 import java.util.List;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
+import org.hito.council.item.ItemTitles;
 import org.hito.platform.Ids;
 import org.springframework.stereotype.Component;
 
@@ -12,10 +13,12 @@ class OpinionLoader implements SubjectLoader<OpinionContext> {
 
     private final OpinionTable table;
     private final Consultations consultations;
+    private final ItemTitles titles;
 
-    OpinionLoader(OpinionTable table, Consultations consultations) {
+    OpinionLoader(OpinionTable table, Consultations consultations, ItemTitles titles) {
         this.table = table;
         this.consultations = consultations;
+        this.titles = titles;
     }
 
     @Override
@@ -34,6 +37,11 @@ class OpinionLoader implements SubjectLoader<OpinionContext> {
 
     private OpinionContext context(OpinionRequest request) {
         return new OpinionContext(request, consultations.viewer(List.of(request)));
+    }
+
+    @Override
+    public String title(OpinionContext context) {
+        return titles.say(context.request().title());
     }
 
     @Override

@@ -31,6 +31,11 @@ class BodyLoader implements SubjectLoader<Body> {
     }
 
     @Override
+    public String title(Body body) {
+        return body.name();
+    }
+
+    @Override
     public String page(Body body) {
         return "/bodies/" + body.id();
     }

@@ -9,6 +9,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
+import org.hito.council.item.ItemTitles;
 import org.hito.council.item.SupersededDecisions;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.CurrentUser;
@@ -28,6 +29,7 @@ public class RoundContextLoader implements SubjectLoader<RoundContext> {
     private final CurrentUser currentUser;
     private final Clock clock;
     private final SessionLookup session;
+    private final ItemTitles titles;
 
     RoundContextLoader(
             RoundAccess access,
@@ -35,13 +37,15 @@ public class RoundContextLoader implements SubjectLoader<RoundContext> {
             Initiatives initiatives,
             CurrentUser currentUser,
             Clock clock,
-            SessionLookup session) {
+            SessionLookup session,
+            ItemTitles titles) {
         this.access = access;
         this.supersededDecisions = supersededDecisions;
         this.initiatives = initiatives;
         this.currentUser = currentUser;
         this.clock = clock;
         this.session = session;
+        this.titles = titles;
     }
 
     /** For a locked round that is about to change. */
@@ -78,6 +82,11 @@ public class RoundContextLoader implements SubjectLoader<RoundContext> {
     @Override
     public RoundContext lock(Target target) {
         return context(access.lock(Ids.of(target.text("id"))));
+    }
+
+    @Override
+    public String title(RoundContext context) {
+        return titles.say(context.round().item().title());
     }
 
     @Override

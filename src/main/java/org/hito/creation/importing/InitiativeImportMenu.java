@@ -12,6 +12,7 @@ class InitiativeImportMenu {
     @Bean
     SectionPage importSectionPage(InitiativeImportTable arrivals) {
         return SectionPage.of(InitiativeSection.HISTORY, 40, "menu.initiative.import", "/arrival")
+                .onlyInItsSection()
                 .when(reader -> arrivals.of(reader.initiative().id()).isPresent());
     }
 }

@@ -125,6 +125,11 @@ public class Contacts implements SubjectLoader<Contact> {
     }
 
     @Override
+    public String title(Contact contact) {
+        return contact.person() == null ? "" : contact.person().name();
+    }
+
+    @Override
     public String page(Contact contact) {
         return "/actors/" + contact.organisation();
     }

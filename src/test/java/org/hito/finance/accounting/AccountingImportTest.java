@@ -367,6 +367,7 @@ class AccountingImportTest {
         assertThat(page.apply("/audit/imports?q=" + Sha256.hex(HEADINGS + rows)))
                 .contains("Ingresos: 700 COP; Gastos: 300 COP");
         assertThat(List.of("/audit/corrections?kind=CORRECTION&q=" + pledge, "/audit/clues?clue=REOPENED"))
+                .hasSize(2)
                 .map(page)
                 .allSatisfy(it -> assertThat(it).contains("corrigió el movimiento", "31 → 13"));
     }

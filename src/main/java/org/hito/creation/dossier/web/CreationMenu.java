@@ -21,6 +21,7 @@ class CreationMenu {
     @Bean
     SectionPage scheduleSectionPage(InitiativeAccess access) {
         return SectionPage.of(InitiativeSection.PLAN, 25, "menu.initiative.schedule", "/plan")
+                .onlyInItsSection()
                 .when(reader -> reader.initiative().status().open())
                 .when(reader -> reader.initiative().phase() != null)
                 .when(reader -> access.permission(reader.initiative(), TeamRole.DIRECTOR)

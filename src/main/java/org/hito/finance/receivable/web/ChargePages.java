@@ -1,5 +1,6 @@
 package org.hito.finance.receivable.web;
 
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -98,9 +99,9 @@ class ChargePages {
         list.date("date", Charge::day).sql("day").filter();
         list.money("amount", Charge::amount, Charge::currency).sql("amount").total("currency");
         list.money("paid", Charge::paid, Charge::currency).sql("paid").total("currency");
-        list.money("balance", Charge::left, Charge::currency)
+        list.money("balance", it -> it.writtenOff() ? BigDecimal.ZERO : it.left(), Charge::currency)
                 .heading("charge.left")
-                .sql("amount - paid")
+                .sql("CASE status WHEN 'WRITTEN_OFF' THEN 0 ELSE amount - paid END")
                 .total("currency")
                 .pageOnly();
         list.text("currency", Charge::currency).exportOnly();

@@ -3,6 +3,7 @@ package org.hito.firms.question.process;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,6 +19,7 @@ import org.hito.firms.question.FirmQuestions;
 import org.hito.organisation.contact.Contact;
 import org.hito.organisation.contact.ContactMail;
 import org.hito.organisation.contact.ContactPerson;
+import org.hito.organisation.contact.ContactPurpose;
 import org.hito.organisation.contact.Contacts;
 import org.hito.organisation.contact.ReachableContacts;
 import org.hito.organisation.register.Organisations;
@@ -133,18 +135,18 @@ class FirmCallTasks implements TaskScopes, TaskSubjects, TaskAside {
 
     private List<Line> whomToCall(FirmQuestion question) {
         UUID firm = question.firm().id();
-        List<Contact> readable = firmContacts.seen(organisations.known(firm)) ? firmContacts.of(firm) : List.of();
+        List<Contact> readable = firmContacts.readable(organisations.known(firm));
+        Set<String> listed = new HashSet<>();
         List<Line> lines = new ArrayList<>();
         for (Contact contact : readable) {
             ContactPerson person = contact.person();
-            if (contact.status() == Contact.Status.ACTIVE
+            if (contact.isActive()
+                    && contact.purpose() != ContactPurpose.NEWS
                     && person != null
                     && person.phone() != null
-                    && !person.phone().isBlank()) {
-                lines.add(new Line(
-                        person.phone(),
-                        person.name() + " · " + text("ContactPurpose." + contact.purpose()),
-                        dial(person.phone())));
+                    && !person.phone().isBlank()
+                    && listed.add(contact.personKey())) {
+                lines.add(new Line(person.phone(), person.name(), dial(person.phone())));
             }
         }
         lines.add(new Line(
