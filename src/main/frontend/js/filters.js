@@ -1,4 +1,6 @@
 // Applies the filters of a list when they change. The form stays where it is, with its focus, and the rest of the page is replaced.
+import htmx from "htmx.org";
+
 const TYPING_PAUSE_MILLIS = 400;
 let timer;
 let pending;

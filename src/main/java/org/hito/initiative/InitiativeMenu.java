@@ -18,7 +18,7 @@ public final class InitiativeMenu {
 
     /**
      * @param link opens its first page
-     * @param more its rarely used pages without records; only the current section lists its rarely used pages
+     * @param more its rarely used pages without records; outside the current section, all of them
      */
     public record Section(Link link, List<Link> pages, List<Link> more) {}
 
@@ -51,11 +51,13 @@ public final class InitiativeMenu {
         boolean current = open != null && open.section() == section;
         List<SectionPage> visible = declared.stream()
                 .filter(it -> it.section() == section
-                        && (current || it.listing() == SectionPage.Listing.ALWAYS)
+                        && (current || it.listing() != SectionPage.Listing.IN_ITS_SECTION)
                         && it.condition().test(reader))
                 .toList();
-        Set<String> used = withRecords.apply(
-                visible.stream().filter(SectionPage::rare).map(this::url).toList());
+        Set<String> used = withRecords.apply(visible.stream()
+                .filter(it -> current && it.rare())
+                .map(this::url)
+                .toList());
         List<Link> pages = new ArrayList<>();
         List<Link> more = new ArrayList<>();
         for (SectionPage page : visible) {

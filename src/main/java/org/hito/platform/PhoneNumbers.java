@@ -21,4 +21,10 @@ public final class PhoneNumbers {
                 .map(it -> it.replaceAll("\\D", ""))
                 .map(it -> it.substring(Math.max(0, it.length() - NATIONAL_DIGITS)));
     }
+
+    /** Null for a text that is more than a number, such as one with an extension. */
+    public static @Nullable String link(@Nullable String phone) {
+        String number = phone == null ? "" : phone.replaceAll("[ ().-]", "");
+        return number.matches("[+]?[0-9]+") ? "tel:" + number : null;
+    }
 }

@@ -47,7 +47,7 @@ public final class Register<T extends Record> implements Annullable.Source, Gene
     private @Nullable String added;
     private @Nullable String texts;
     private @Nullable Api api;
-    private GeneratedAddCommand.@Nullable Texts addTexts;
+    private @Nullable String addLabel;
 
     Register(Class<T> record, RecordStore<T> store, RowCorrections corrections, CommunityCalendar calendar) {
         this.record = record;
@@ -92,8 +92,13 @@ public final class Register<T extends Record> implements Annullable.Source, Gene
      * @param flashMessage the message key that is shown after success
      */
     public Register<T> addCommand(String summary, String title, String flashMessage) {
-        addTexts = new GeneratedAddCommand.Texts(summary, title, flashMessage);
-        commands.add(GeneratedAddCommand.of(this, addTexts));
+        commands.add(GeneratedAddCommand.of(this, new GeneratedAddCommand.Texts(summary, title, flashMessage)));
+        return addButton(title);
+    }
+
+    /** Links the list to {@code /new} below it, for a register with an add command of its own. */
+    public Register<T> addButton(String label) {
+        addLabel = label;
         return this;
     }
 
@@ -209,7 +214,7 @@ public final class Register<T extends Record> implements Annullable.Source, Gene
     }
 
     Optional<String> addLabel() {
-        return Optional.ofNullable(addTexts).map(GeneratedAddCommand.Texts::title);
+        return Optional.ofNullable(addLabel);
     }
 
     Optional<String> texts() {

@@ -46,7 +46,7 @@ class SideMenuAndFiltersIT {
             assertThat(director.page.isVisible(".side-menu a[href$='/representation']"))
                     .isFalse();
 
-            director.page.click(".section-pages summary");
+            director.page.click(".is-current summary");
 
             assertThat(director.page.isVisible(".side-menu a[href$='/representation']"))
                     .isTrue();

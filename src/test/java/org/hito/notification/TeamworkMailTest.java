@@ -1,12 +1,11 @@
 package org.hito.notification;
 
-import java.util.function.Supplier;
-import java.util.Map;
-import org.springframework.context.i18n.LocaleContextHolder;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.hito.creation.phase.CreationScene;
 import org.hito.workflow.task.HandOverTask;
 import org.hito.workflow.teamwork.ColleaguesAddressed;
@@ -15,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Mail about to-dos and mentions goes only to people who are on the team when it is written. */

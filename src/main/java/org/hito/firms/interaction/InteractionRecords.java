@@ -68,6 +68,7 @@ class InteractionRecords implements RecordDeclaration {
                 .checkedBy((row, answers) -> checkFollowUp(answers))
                 .with(hooks -> hooks.announcedBy((row, columns, grounds) -> followUps.moveWith(row, columns)))
                 .listedOn("/actors/{it.organisation}")
+                .addButton("interaction.record")
                 .pages("interaction")
                 .column("firm", it -> it.link(Interaction::firmPage))
                 .column("notes", it -> it.exportOnly())

@@ -13,6 +13,6 @@ class FoundingMenu {
     SectionPage foundingSectionPage(Foundings foundings) {
         return SectionPage.of(InitiativeSection.GOVERNANCE, 90, "menu.initiative.founding", "/founding")
                 .when(reader -> !foundings.of(reader.initiative().id()).isEmpty())
-                .rarelyUsed();
+                .onlyInItsSection();
     }
 }

@@ -32,6 +32,8 @@ record RecordContactForm(
     static final String PHONE = "phone";
     static final String OTHER_PURPOSES = "otherPurposes";
 
+    private static final FieldError MAIL_OR_PHONE = new FieldError(MAIL, "required", Map.of("kind", "mail-or-phone"));
+
     /**
      * A phone number can replace the mail address. A schema cannot say "one of both", so it keeps requiring the address, and data that
      * satisfy it are always accepted.
@@ -39,11 +41,15 @@ record RecordContactForm(
     static RecordContactForm read(FormInput input, Function<Answers, List<FieldError>> rules) {
         TaskForms.PreparedForm form = input.form();
         ObjectNode sent = input.raw().deepCopy();
-        if (isEmpty(sent.path(MAIL)) && !isEmpty(sent.path(PHONE))) {
+        if (isEmpty(sent.path(MAIL))) {
             sent.remove(MAIL);
             form = form.offering(form.schema().without(MAIL));
         }
-        return input.validate(form, sent, RecordContactForm.class, rules);
+        List<FieldError> missing =
+                isEmpty(sent.path(MAIL)) && isEmpty(sent.path(PHONE)) ? List.of(MAIL_OR_PHONE) : List.of();
+        return input.validate(form, sent, RecordContactForm.class, answers -> Stream.concat(
+                        missing.stream(), rules.apply(answers).stream())
+                .toList());
     }
 
     private static boolean isEmpty(JsonNode answer) {
@@ -60,7 +66,7 @@ record RecordContactForm(
         if (purposes.contains(ContactPurpose.NEWS)) {
             return List.of(new FieldError(MAIL, "required", Map.of("kind", "mail-for-news")));
         }
-        return PhoneNumbers.digits(phone).isPresent() ? List.of() : List.of(FieldError.of(MAIL, "required"));
+        return PhoneNumbers.digits(phone).isPresent() ? List.of() : List.of(MAIL_OR_PHONE);
     }
 
     List<ContactPurpose> purposes() {

@@ -97,7 +97,7 @@ class ForgedRecordWarningsIT {
         HoldsAndFindings.create(mvc, as);
         for (RecordSample sample : RecordSample.all()) {
             if (Set.of("closed-year", "statement").contains(sample.type())) {
-                sample.prepare(new MoneyScene(beans)).enter().get();
+                assertThat(sample.prepare(new MoneyScene(beans)).enter().get()).isNotBlank();
             }
         }
         List<RecordType<?>> compared = types.all().stream()

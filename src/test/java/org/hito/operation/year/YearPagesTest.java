@@ -101,7 +101,7 @@ class YearPagesTest {
         String path = "/initiatives/" + stage.initiative() + "/years/" + operatingYear.number();
 
         for (String page : List.of(path, path + "/actions/" + mission.id())) {
-            assertThat(page(stage, page)).contains("Costo: 12.000.000 COP", "Se mide con «Exportaciones»");
+            assertThat(page(stage, page)).contains("Presupuesto: 12.000.000 COP", "Se mide con «Exportaciones»");
         }
     }
 

@@ -23,6 +23,7 @@ import org.hito.organisation.contact.ContactPurpose;
 import org.hito.organisation.contact.Contacts;
 import org.hito.organisation.contact.ReachableContacts;
 import org.hito.organisation.register.Organisations;
+import org.hito.platform.PhoneNumbers;
 import org.hito.platform.RequestCache;
 import org.hito.platform.WorkingDays;
 import org.hito.platform.web.DateFormatter;
@@ -31,7 +32,6 @@ import org.hito.workflow.task.TaskFacts;
 import org.hito.workflow.task.TaskScope;
 import org.hito.workflow.task.TaskScopes;
 import org.hito.workflow.task.TaskSubjects;
-import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
@@ -146,7 +146,7 @@ class FirmCallTasks implements TaskScopes, TaskSubjects, TaskAside {
                     && person.phone() != null
                     && !person.phone().isBlank()
                     && listed.add(contact.personKey())) {
-                lines.add(new Line(person.phone(), person.name(), dial(person.phone())));
+                lines.add(new Line(person.phone(), person.name(), PhoneNumbers.link(person.phone())));
             }
         }
         lines.add(new Line(
@@ -154,12 +154,6 @@ class FirmCallTasks implements TaskScopes, TaskSubjects, TaskAside {
                 text(lines.isEmpty() ? "business.call.no-phone" : "business.call.contacts"),
                 "/actors/" + firm));
         return lines;
-    }
-
-    /** Null for a text that is more than a number, such as one with an extension. */
-    private static @Nullable String dial(String phone) {
-        String number = phone.replaceAll("[ ().-]", "");
-        return number.matches("[+]?[0-9]+") ? "tel:" + number : null;
     }
 
     /** Empty for other tasks, and for a completed one whose need or event was annulled. */

@@ -8,6 +8,7 @@ import org.hito.organisation.contact.ContactPurpose;
 import org.hito.organisation.contact.TeamContacts;
 import org.hito.organisation.contact.TeamContacts.TeamContact;
 import org.hito.platform.Ids;
+import org.hito.platform.PhoneNumbers;
 import org.hito.platform.list.Column;
 import org.hito.platform.list.Lists;
 import org.hito.platform.list.PageFilter;
@@ -51,7 +52,11 @@ class ContactListPage {
                 .below(name);
         list.text("organisation", TeamContact::firm).sql("firm").searched().link(it -> "/actors/" + it.organisation());
         list.text("email", TeamContact::mail).sql("mail").searched();
-        list.text("phone", TeamContact::phone).sql("phone").searched().unsorted();
+        list.text("phone", TeamContact::phone)
+                .sql("phone")
+                .link(it -> PhoneNumbers.link(it.phone()))
+                .searched()
+                .unsorted();
         list.text("consented-purposes", this::purposes).unsorted();
         list.buttons("organisation/contact-list :: correct");
         list.filter(PageFilter.select(
