@@ -295,7 +295,7 @@ class RecordTamperingIT {
             owner.execute("SET LOCAL session_replication_role = replica");
             Map<String, Object> payment = owner.queryForMap(
                     """
-                    SELECT p.id, p.delivery AS before, (SELECT min(d.id::text)::uuid FROM service_delivery d WHERE d.id <> p.delivery) AS after
+                    SELECT p.id, p.delivery AS before, (SELECT min(d.id::text)::uuid FROM service_delivery d WHERE d.id <> p.delivery AND d.price_amount IS NOT NULL) AS after
                     FROM service_payment p LIMIT 1
                     """);
             moved.add("/charges/" + payment.get("before"));

@@ -111,6 +111,8 @@ class ProjectInBrowserIT {
             director.mustBeSound();
             director.page.fill("input[name=amount]", "2000000");
             director.press(PROPOSE);
+            assertThat(director.text()).contains("unfunded until the next receipt");
+            director.press("button:has-text('Continue anyway')");
             assertThat(director.path()).isEqualTo(project);
             assertThat(director.text()).contains("Spent: COP 2,000,000", "Available to spend: COP 3,000,000");
             director.open("/projects").mustBeSound();

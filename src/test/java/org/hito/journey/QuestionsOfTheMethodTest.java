@@ -89,7 +89,7 @@ class QuestionsOfTheMethodTest {
 
     @Test
     void yearPageListsEarlierClosedYears() {
-        page(path + "/years/" + (year + 1)).contains("Todos los años", ">" + year + "<", "Cerrado");
+        page(path + "/years/" + (year + 1)).contains("Todos los años", ">" + year + "<", "Finalizado");
     }
 
     @Test

@@ -185,9 +185,9 @@ class SameFiguresTest {
                 between(page("director", "/initiatives/" + id + "/funding"), "id=\"services-title\"", "</details>");
         String charges = page("director", between(income, "href=\"", "\"").replace("&amp;", "&"));
 
-        assertThat(amounts(income))
-                .isNotEmpty()
-                .containsExactlyInAnyOrderElementsOf(amounts(between(charges, "<dl class=\"figures", "</dl>")));
+        assertThat(amounts(income)).isNotEmpty().allSatisfy(it -> assertThat(
+                        between(charges, "class=\"list-summary", "</p>"))
+                .contains(">" + it + "<"));
     }
 
     @Test

@@ -101,8 +101,8 @@ public class ReportWorkbook {
         sheetWithHeadings(
                 workbook,
                 "report.achievements",
-                achievements.headings(all),
-                withNote(achievements.rows(all), achievements.withheldNote(all)));
+                withNote(achievements.headings(all), achievements.withheldNote(all)),
+                achievements.rows(all));
         sheet(
                 workbook,
                 "report.period.label",
@@ -137,17 +137,19 @@ public class ReportWorkbook {
 
     /** The last column says which year the figures are for. */
     private void moneySheet(Workbook workbook, ReportSection section, List<ReportChapter> chapters, Object year) {
-        sheet(
+        List<String> headings = append(columns(section), "funding.year").stream()
+                .map(text::heading)
+                .toList();
+        sheetWithHeadings(
                 workbook,
                 section.titleKey(),
-                append(columns(section), "funding.year"),
-                withNote(
-                        ReportRows.rows(rows(section, chapters), it -> append(it, year)),
-                        section == ReportSection.BUDGET_LINES ? content.budgetLinesNote(chapters) : ""));
+                withNote(headings, section == ReportSection.BUDGET_LINES ? content.budgetLinesNote(chapters) : ""),
+                ReportRows.rows(rows(section, chapters), it -> append(it, year)));
     }
 
-    private static List<List<Object>> withNote(List<List<Object>> rows, String note) {
-        return note.isEmpty() ? rows : append(rows, ReportRows.row(note));
+    /** A note follows the headings, because programs read every row below them as data. */
+    private static List<String> withNote(List<String> headings, String note) {
+        return note.isEmpty() ? headings : append(headings, note);
     }
 
     private void totalsSheet(

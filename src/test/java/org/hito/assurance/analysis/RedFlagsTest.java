@@ -316,7 +316,7 @@ class RedFlagsTest {
     }
 
     @Test
-    void listsAreForAuditorsOnlyAndQueryTheAuditLogAtMostThreeTimes() throws Exception {
+    void listsAreForAuditorsOnlyAndQueryTheAuditLogAFixedNumberOfTimes() throws Exception {
         String opened;
         do {
             // entries written by other tests are scanned first
@@ -331,7 +331,8 @@ class RedFlagsTest {
                             .andExpect(it ->
                                     assertThat(it.getResponse().getStatus()).isEqualTo(200))))
                     .filteredOn(it -> it.sql().contains("audit_entry e"))
-                    .hasSizeBetween(1, 3);
+                    // The versions of corrected money take one more.
+                    .hasSizeBetween(1, redFlag == RedFlag.REOPENED ? 4 : 3);
         }
         for (String path : List.of("/audit/clues", "/audit/clues.csv", "/audit/clues.json", "/api/audit/clues")) {
             var reader = path.startsWith("/api") ? as.person(stage.director()) : as.visitor(stage.director());

@@ -76,7 +76,8 @@ class AgendaTest {
         assertThat(JsonPath.<Object>read(heard, "$.agenda[0].outcome")).isNull();
 
         String page = session.substring("/api".length());
-        assertThat(Answer.of(mvc, 200, get(page).with(as.visitor(secretary)))).contains("pasan a votación por escrito");
+        assertThat(Answer.of(mvc, 200, get(page).with(as.visitor(secretary))))
+                .contains("» pasa a votación por escrito");
 
         client.ok(secretary, post(session + "/close"), "{}");
         assertThat(scene.last(council).open())
@@ -111,7 +112,7 @@ class AgendaTest {
         assertThat(Answer.of(mvc, 200, get(page).with(as.visitor(secretary))))
                 .as("only what is brought up is left")
                 .contains("Cerrar la sesión")
-                .doesNotContain("pasan a votación por escrito", "pasan a la próxima sesión");
+                .doesNotContain("» pasa a votación por escrito", "» queda para la próxima sesión");
     }
 
     private String notice(String act, UUID person) {

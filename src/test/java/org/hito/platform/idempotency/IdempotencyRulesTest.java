@@ -52,6 +52,7 @@ class IdempotencyRulesTest {
             "KeptRecord.path",
             "NetworkPages.address",
             "Reason.url",
+            "PublicPage.joinUrl",
             "Rescheduled.url",
             "WebhookChange.url",
             "WebhookRequest.url",

@@ -1,18 +1,13 @@
 package org.hito.finance.ledger.web;
 
 import java.util.UUID;
-import java.util.stream.Stream;
-import org.hito.annulment.Annulments;
-import org.hito.document.Documents;
 import org.hito.finance.ledger.AccountComparisons;
 import org.hito.finance.ledger.EntryOrigins;
-import org.hito.finance.ledger.EntryTitles;
 import org.hito.finance.ledger.LedgerEntries;
 import org.hito.finance.ledger.LedgerEntry;
 import org.hito.finance.ledger.LedgerFilter;
 import org.hito.finance.ledger.Movement;
 import org.hito.identity.People;
-import org.hito.identity.PersonView;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeFrames;
@@ -28,17 +23,14 @@ import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 
-/** The ledger of one initiative and across initiatives, and the page of one entry. */
+/** The ledger of one initiative and across initiatives. */
 @Controller
 class LedgerPages {
 
     private final LedgerEntries entries;
-    private final EntryTitles titles;
-    private final Annulments annulments;
     private final InitiativeAccess access;
     private final InitiativeFrames frames;
     private final TeamAccess team;
-    private final Documents documents;
     private final People people;
     private final Lists lists;
     private final AccountComparisons comparisons;
@@ -46,23 +38,17 @@ class LedgerPages {
 
     LedgerPages(
             LedgerEntries entries,
-            EntryTitles titles,
-            Annulments annulments,
             InitiativeAccess access,
             InitiativeFrames frames,
             TeamAccess team,
-            Documents documents,
             People people,
             Lists lists,
             AccountComparisons comparisons,
             EntryOrigins origins) {
         this.entries = entries;
-        this.titles = titles;
-        this.annulments = annulments;
         this.access = access;
         this.frames = frames;
         this.team = team;
-        this.documents = documents;
         this.people = people;
         this.lists = lists;
         this.comparisons = comparisons;
@@ -140,24 +126,5 @@ class LedgerPages {
         list.text("budgetLine", LedgerEntry::budgetLine).exportOnly();
         list.flag("annulled", LedgerEntry::annulled).exportOnly();
         list.text("planAction", LedgerEntry::actionName).exportOnly();
-    }
-
-    @GetMapping("/movements/{id}")
-    String entry(@PathVariable String id, Model model) {
-        LedgerEntry entry = entries.readable(Ids.of(id, LedgerEntries.NOT_FOUND));
-        model.addAttribute("entry", entry);
-        model.addAttribute("counterpart", entries.counterpart(entry).orElse(null));
-        model.addAttribute("title", titles.of(entry));
-        model.addAttribute(
-                "annulment", annulments.find(LedgerEntry.TYPE, entry.id()).orElse(null));
-        model.addAttribute("replaced", annulments.replacedBy(entry.id()).orElse(null));
-        model.addAttribute("files", documents.views(entry.initiative(), entry.evidence()));
-        model.addAttribute(
-                "recorder",
-                people.all(Stream.ofNullable(entry.recordedBy()).toList()).values().stream()
-                        .map(PersonView::displayName)
-                        .findFirst()
-                        .orElse(null));
-        return "finance/entry";
     }
 }
