@@ -48,6 +48,7 @@ class LedgerRecords implements RecordDeclaration {
                 .readableBy(ReadRule.TEAM)
                 .address("/movements/{id}")
                 .page("/movements")
+                .notSearchable("Its expenses are found with their contributions and projects")
                 .shownOn(PageContent.list("/audit/sample", "expense", "spending"))
                 .with(new Aspect.Title("SELECT id, concept FROM finance_movement_entered WHERE id = ANY (:ids)"))
                 .liveTable(contributions())

@@ -93,8 +93,10 @@ class ListExportIT {
                 "/projects/{project}/documents"
             })
     void aListOffersAWorkbookWithoutMessageKeys(String path) throws Exception {
-        assertThat(open("auditor", path).getContentAsString()).contains("export=xlsx");
-        assertThat(export("auditor", path).stream().flatMap(Row::stream).filter(Objects::nonNull))
+        // Auditors read everything but contacts.
+        String reader = path.endsWith("/contacts") ? "director" : "auditor";
+        assertThat(open(reader, path).getContentAsString()).contains("export=xlsx");
+        assertThat(export(reader, path).stream().flatMap(Row::stream).filter(Objects::nonNull))
                 .isNotEmpty()
                 .noneMatch(it -> it.getText().matches("export\\..*|\\w+\\.[A-Z_]{3,}|\\w+\\[\\w+=.*"));
     }
