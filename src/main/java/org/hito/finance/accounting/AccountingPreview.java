@@ -35,6 +35,7 @@ public record AccountingPreview(AccountingReport report, List<Question> question
             UnusedContent.COMMENTS,
             UnusedContent.FOOTNOTE,
             OddRows.REPEATED,
+            OddRows.TWO_SERIES,
             OddRows.TINY);
 
     /** Warnings whose subject has a part of the page to itself. */

@@ -14,6 +14,7 @@ import org.hito.spreadsheet.mapping.Remark;
 final class OddRows {
 
     static final String REPEATED = "REPEATED_VOUCHER";
+    static final String TWO_SERIES = "TWO_VOUCHER_SERIES";
     static final String TINY = "SMALL_EXPENSE";
 
     private static final BigDecimal THOUSAND = BigDecimal.valueOf(1_000);
@@ -22,7 +23,11 @@ final class OddRows {
 
     /** @param added the numbers of the new rows */
     static Stream<Remark> among(List<AccountingRow> rows, Set<Integer> added) {
-        return Stream.concat(remark(REPEATED, repeated(rows), added), remark(TINY, tiny(rows), added));
+        return Stream.of(
+                        remark(REPEATED, repeated(rows), added),
+                        remark(TWO_SERIES, inTwoSeries(rows), added),
+                        remark(TINY, tiny(rows), added))
+                .flatMap(it -> it);
     }
 
     /** One payment may be listed for each of its invoices, and one invoice when it is accrued and when it is paid. */
@@ -43,6 +48,22 @@ final class OddRows {
                 .values()
                 .stream()
                 .flatMap(it -> it.stream().skip(1));
+    }
+
+    /** Such as the invoice FC-88 and its payment CE-1307, or an advance and its settlement. */
+    private static Stream<AccountingRow> inTwoSeries(List<AccountingRow> rows) {
+        return rows.stream()
+                .filter(it -> !it.origin().voucher().isEmpty())
+                .collect(Collectors.groupingBy(it -> List.of(
+                        it.values().kind(), it.values().amount(), it.values().payee())))
+                .values()
+                .stream()
+                .filter(alike -> alike.stream()
+                                .map(it -> it.origin().voucher().replaceAll("\\P{L}", ""))
+                                .distinct()
+                                .count()
+                        > 1)
+                .flatMap(List::stream);
     }
 
     /** A spreadsheet in another language stores "85.500" as 85.5. */

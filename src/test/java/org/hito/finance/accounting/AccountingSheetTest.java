@@ -304,4 +304,13 @@ class AccountingSheetTest {
 
         assertThat(booked(mapping)).isEqualTo("600/16");
     }
+
+    @Test
+    void anInvoiceAndItsPaymentAreNamed() {
+        AccountingFileReader file =
+                read("Fecha;Comprobante;Gasto\n15/03/2026;FC-88;308000\n21/03/2026;CE-1307;308000", BANK);
+
+        assertThat(OddRows.among(file.rows(), Set.of(2, 3)).map(it -> it.code() + it.rows()))
+                .containsExactly("TWO_VOUCHER_SERIES[2, 3]");
+    }
 }
