@@ -159,8 +159,10 @@ public class RedFlags {
                 .describe(new ArrayList<>(history.at(places).values()))
                 .forEach(it -> describedEntries.put(
                         new EntryRef(it.entry().stream(), it.entry().seq()), it));
-        var changed = changes.in(
-                describedEntries.values().stream().map(DescribedEntry::entry).toList());
+        var changed = changes.in(rows.stream()
+                .map(it ->
+                        Objects.requireNonNull(describedEntries.get(it.place())).entry())
+                .toList());
         return rows.stream()
                 .map(it -> {
                     DescribedEntry flagged = Objects.requireNonNull(describedEntries.get(it.place()));
