@@ -514,7 +514,7 @@
         <version>${exec-maven-plugin.version}</version>
         <configuration>
           <executable>node</executable>
-          <!-- for checks.mjs; a word before a value turns it into text -->
+          <!-- for the scripts; a word before a value turns it into text -->
           <environmentVariables>
             <HITO_BUILD>${maven.build.timestamp}</HITO_BUILD>
             <HITO_GOALS>goals ${session.goals}</HITO_GOALS>
@@ -528,8 +528,26 @@
         </configuration>
         <executions>
           <execution>
-            <id>build-pages-with-node-20-or-newer</id>
+            <!-- beside the compiler, which uses only one core -->
+            <id>start-building-pages</id>
             <phase>generate-resources</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <async>true</async>
+              <arguments>
+                <argument>src/main/frontend/build.mjs</argument>
+                <argument>target/frontend</argument>
+                <!-- the run-time libraries, for their licence notices -->
+                <classpath/>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- waits for the run above, and builds again only if that failed -->
+            <id>build-pages-with-node-20-or-newer</id>
+            <phase>compile</phase>
             <goals>
               <goal>exec</goal>
             </goals>
@@ -537,7 +555,6 @@
               <arguments>
                 <argument>src/main/frontend/build.mjs</argument>
                 <argument>target/frontend</argument>
-                <!-- the run-time libraries, for their licence notices -->
                 <classpath/>
               </arguments>
             </configuration>
@@ -594,6 +611,23 @@
               <skip>${skipTests}</skip>
               <commandlineArgs>src/build/test-report.mjs ${maven.build.timestamp}</commandlineArgs>
             </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-resources-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-resources</id>
+            <phase>none</phase>
+          </execution>
+          <execution>
+            <!-- after the pages are built, because this plugin is listed after the one above -->
+            <id>resources-with-pages</id>
+            <phase>compile</phase>
+            <goals>
+              <goal>resources</goal>
+            </goals>
           </execution>
         </executions>
       </plugin>
@@ -853,7 +887,7 @@
             <artifactId>maven-failsafe-plugin</artifactId>
             <configuration>
               <includes>
-                <include>**/*Bench.java</include>
+                <include>**/HitoBench.java</include>
               </includes>
             </configuration>
           </plugin>

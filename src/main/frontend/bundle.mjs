@@ -4,6 +4,7 @@ import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, statSync, wri
 import { basename, delimiter, dirname, extname, join, relative, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { brotliCompressSync, constants, gzipSync } from "node:zlib";
+import { withLock } from "./lock.mjs";
 import { notices } from "./notices.mjs";
 
 const here = dirname(fileURLToPath(import.meta.url));
@@ -31,6 +32,12 @@ export async function build(target, classPath = "") {
   if (!target) {
     throw refusal("Say where to put the pages' files: node build.mjs <output folder>.");
   }
+  // Maven starts this twice in each build: once beside the compiler, and once to wait for the result.
+  const lock = resolve(target, `../frontend-${process.env.HITO_BUILD ?? process.pid}.lock`);
+  await withLock(lock, () => buildIfChanged(target, classPath));
+}
+
+async function buildIfChanged(target, classPath) {
   const out = join(resolve(target), "static", "assets");
   const stamp = join(resolve(target, ".."), "frontend.stamp");
   install(here, "the parts of the pages");
