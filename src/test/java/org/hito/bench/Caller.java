@@ -14,30 +14,18 @@ final class Caller {
     private static final int OK = 200;
     private static final int CONFLICT = 409;
 
-    private final HttpClient client;
+    private final HttpClient client = HttpClient.newHttpClient();
     private final String base;
     private final String bearer;
 
     /** @param bearer the caller's credentials, or empty for none */
     Caller(Server server, String bearer) {
-        this(HttpClient.newHttpClient(), server, bearer);
-    }
-
-    private Caller(HttpClient client, Server server, String bearer) {
-        this.client = client;
+        
         this.base = "http://127.0.0.1:" + server.port;
         this.bearer = bearer;
     }
 
-    /** Returns the same client for another instance. */
-    Caller at(Server server) {
-        return at(server, bearer);
-    }
-
-    /** Returns the same client for a server that needs other credentials. */
-    Caller at(Server server, String known) {
-        return new Caller(client, server, known);
-    }
+    
 
     String get(String path) throws IOException, InterruptedException {
         return send(request(path).GET());

@@ -1,5 +1,6 @@
 package org.hito.bench;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -21,8 +22,8 @@ final class Completions {
 
     private static final JsonMapper JSON = new JsonMapper();
     private static final int WARM = 20;
-    private static final int TURNS = 11;
-    private static final int EACH = 15;
+    private static final int TURNS = 41; private static final Duration PATIENCE = Duration.ofSeconds(18);
+    private static final int EACH = 5;
     private static final String TWO_SHORT =
             "{\"variables\":{\"first\":{\"value\":\"one\",\"type\":\"String\"},\"second\":{\"value\":\"two\",\"type\":\"String\"}}}";
 
@@ -42,8 +43,7 @@ final class Completions {
         ExecutorService threads = Executors.newFixedThreadPool(clients);
         try {
             double[] medians = Turns.medians(
-                    WARM,
-                    TURNS,
+                    WARM, TURNS, PATIENCE,
                     List.of(
                             () -> inHito(threads, clients, hito, ready::next),
                             () -> inEngine(threads, clients, small),

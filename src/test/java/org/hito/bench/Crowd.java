@@ -16,16 +16,16 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/** Simulates many concurrent users who open pages without pausing, and ten times as many who read each page first. */
+/** Simulates many concurrent users who open pages without pausing. */
 final class Crowd {
 
     private static final int PEOPLE = 50;
-    private static final int READERS = 500;
+    
     /** The JIT compiler optimises hot code for some minutes, whereas a real server runs for weeks. */
-    private static final Duration WARM = Duration.ofSeconds(90);
+    private static final Duration WARM = Duration.ofSeconds(45);
 
-    private static final Duration LONG = Duration.ofSeconds(60);
-    private static final Duration READING = Duration.ofSeconds(20);
+    private static final Duration LONG = Duration.ofSeconds(20);
+    
 
     /** The number of concurrent sign-ins. A password check takes a tenth of a second on one core. */
     private static final int DOORS = 4;
@@ -48,20 +48,16 @@ final class Crowd {
 
     private Crowd() {}
 
-    /**
-     * Warms up a server, which is slower after its start regardless of its data. Two calls equal the load of
-     * {@link #measure}.
-     */
-    static void warm(Server server) throws Exception {
-        open(visits(server, PEOPLE), WARM.plus(LONG).dividedBy(2), Duration.ZERO);
-    }
+    /** With few users, so that the JIT compiler gets a share of the cores. */
+static void warm(Server server) throws Exception { open(visits(server, 2), WARM); }
 
-    static void measure(Table table, Server server) throws Exception {
-        List<Visit> visits = visits(server, PEOPLE);
-        open(visits, WARM, Duration.ZERO);
-        double[] took = open(visits, LONG, Duration.ZERO);
+static void measure(Table table, Server server) throws Exception {
+List<Visit> visits = visits(server, PEOPLE);
+long begin = System.nanoTime();
+double[] took = open(visits, LONG);
+double rate = took.length * 1e9 / (System.nanoTime() - begin);
         long resident = server.resident();
-        double rate = took.length / (double) LONG.toSeconds();
+        
         table.note(String.format(
                 Locale.ROOT,
                 "%d people at once without pauses: %s, median %s a page, %d MiB resident.",
@@ -69,14 +65,7 @@ final class Crowd {
                 Row.aSecond(rate),
                 Row.millis(Row.median(took)),
                 resident));
-        read(table, server);
-    }
-
-    private static void read(Table table, Server server) throws Exception {
-        double[] took = open(visits(server, READERS), LONG, READING);
-        table.note("%d people at once who read a page for %d s: median %s a page."
-                .formatted(READERS, READING.toSeconds(), Row.millis(Row.median(took))));
-    }
+        }
 
     private static List<Visit> visits(Server server, int people) throws Exception {
         String initiative = Pages.initiative(new Person(server, "director"));
@@ -120,12 +109,8 @@ final class Crowd {
         return visits;
     }
 
-    /**
-     * Returns the time of each page in nanoseconds.
-     *
-     * @param reading the average pause between two pages
-     */
-    private static double[] open(List<Visit> visits, Duration time, Duration reading) throws Exception {
+    /** Returns the time of each page in nanoseconds. */
+private static double[] open(List<Visit> visits, Duration time) throws Exception {
         Queue<Double> took = new ConcurrentLinkedQueue<>();
         long end = System.nanoTime() + time.toNanos();
         ExecutorService threads = Executors.newFixedThreadPool(visits.size());
@@ -136,12 +121,9 @@ final class Crowd {
                 // Random gives similar first values for adjacent seeds
                 SplittableRandom choice = new SplittableRandom(i);
                 work.add(() -> {
-                    // users do not all arrive at the same moment
-                    long next = System.nanoTime() + pause(choice, reading);
-                    while (next < end) {
-                        TimeUnit.NANOSECONDS.sleep(next - System.nanoTime());
+                    while (System.nanoTime() < end) {
                         took.add(visit.person.open(visit.paths.get(choice.nextInt(visit.paths.size()))));
-                        next = System.nanoTime() + pause(choice, reading);
+                        
                     }
                     return null;
                 });
@@ -155,7 +137,5 @@ final class Crowd {
         return took.stream().mapToDouble(it -> it).toArray();
     }
 
-    private static long pause(SplittableRandom choice, Duration average) {
-        return (long) (2 * average.toNanos() * choice.nextDouble());
-    }
+    
 }

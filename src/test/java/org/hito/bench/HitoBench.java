@@ -1,6 +1,18 @@
 package org.hito.bench;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import org.hito.journey.ImportedLedgers;
+import org.awaitility.Awaitility;
+import org.hito.bench.data.GrowingPages;
+import org.hito.bench.rest.EngineRest;
+import org.hito.platform.database.TestServer;
+import org.junit.jupiter.api.Timeout;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+import java.util.concurrent.TimeUnit;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.hito.platform.database.ServedDatabase;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import java.sql.Connection;
+import java.util.regex.Pattern;import java.util.stream.Stream;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,53 +26,103 @@ import org.junit.jupiter.api.Test;
 import org.springframework.util.FileSystemUtils;
 
 /**
- * Runs the benchmarks of all performance targets and prints one table. It compares Hito with the engine's own REST API,
- * with a bare starter, and with itself on the demonstration data alone. Servers run in separate processes, and they and
- * their data are removed afterwards.
+ * The benchmark of {@code mvn -Pbench verify}. It writes one table to {@code target/bench.md}. The last release creates the
+ * demonstration, and every part starts from a copy of it. Servers run in separate processes.
  */
 class HitoBench {
+private static final Path FOLDER = Path.of("target", "bench").toAbsolutePath();
+private static final Path DEMONSTRATION = FOLDER.resolve("demonstration");
 
-    private static final Path ALL = Path.of("target", "bench").toAbsolutePath();
-    private static final Path SMALL = ALL.resolve("small");
-    private static final Path FULL = ALL.resolve("full");
-    private static final Path LARGE = ALL.resolve("large");
+/** Copies of the demonstration's six initiatives. The default is ten times a large chamber. */
+private static final int TIMES = Integer.getInteger("hito.bench.times", 34);
 
-    /** The size of the large data as a multiple of the demo data. Lower it for a quick run. */
-    private static final int TIMES = Integer.getInteger("hito.bench.times", 700);
+private static final int ENTRIES_PER_COPY = 1_470;
 
-    /** From this multiple of the demo data on, every list fills its page. */
-    private static final int TIMES_OF_FULL = 25;
+/** Selects the parts by name. */
+private static final Pattern SELECTED = Pattern.compile(System.getProperty("hito.bench.only", ""), Pattern.CASE_INSENSITIVE);
 
-    private static Duration firstStart;
+private static final Table RESULTS = new Table(Path.of("target", "bench.md"));
 
-    @BeforeAll
-    static void makeData() throws Exception {
-        removeData();
-        Files.createDirectories(ALL);
-        try (Server first = Server.hito(SMALL)) {
-            firstStart = first.start;
-        }
-        enlarge(FULL, TIMES_OF_FULL);
-        enlarge(LARGE, TIMES);
-    }
+@BeforeAll
+static void createDemonstration() throws Exception {
+removeData();
+Files.createDirectories(FOLDER);
+release(DEMONSTRATION).close();
+}
 
-    private static void enlarge(Path data, int times) throws Exception {
-        Server.copyData(SMALL, data);
-        EnlargeFolder.enlarge(data, times);
-    }
+@AfterAll
+static void removeData() throws IOException { FileSystemUtils.deleteRecursively(FOLDER); }
 
-    @AfterAll
-    static void removeData() throws IOException {
-        FileSystemUtils.deleteRecursively(ALL);
-    }
+@Test
+@Timeout(value = 3, unit = TimeUnit.HOURS)
+void largeChamber() throws Exception {
+assumeTrue(selected("slowest") || selected("people"));
+Path data = copyOfDemonstration("large");
+try (Server server = Server.hito(data)) { new ImportedLedgers(server.port).add(ENTRIES_PER_COPY); }
+EnlargeFolder.enlarge(data, TIMES);
+long checkpoints = checkpoints(data);
+try (Server server = Server.hito(data); Connection superuser = new ServedDatabase(data).superuser(TestServer.DATABASE)) {
+JdbcTemplate jdbc = new JdbcTemplate(new SingleConnectionDataSource(superuser, true));
+RESULTS.note(size(jdbc));
+Crowd.warm(server);
+// after its start, the server verifies the new audit entries and scans them for red flags
+Awaitility.await().atMost(Duration.ofMinutes(20)).until(() -> checkpoints(data) > checkpoints);
+Quiet.await(data);
+if (selected("slowest")) { new SlowestPage(server).measure(RESULTS, GrowingPages.in(jdbc)); }
+if (selected("people")) { Crowd.measure(RESULTS, server); }
+}
+}
 
-    @Test
-    void runsAllBenchmarksWithoutFailures() throws Exception {
-        Table table = new Table(Path.of("target", "bench.md"));
-        table.note("First start, which plays the demonstration: %s. Large data: %d times the demonstration."
-                .formatted(Row.seconds(firstStart.toNanos()), TIMES));
-        List<Exception> failures = new AllBenchmarks(table, SMALL, FULL, LARGE).measure();
-        System.out.println(table.text());
-        assertThat(failures).isEmpty();
-    }
+@Test
+@Timeout(value = 1, unit = TimeUnit.HOURS)
+void demonstration() throws Exception {
+assumeTrue(selected("release") || selected("engine") || selected("starts"));
+Path data = copyOfDemonstration("current");
+try (Server current = Server.hito(data)) {
+if (selected("release")) {
+try (Server released = release(copyOfDemonstration("released"))) { new LastRelease(current, released).measure(RESULTS); }
+}
+if (selected("engine")) {
+try (Server engine = bareEngine(data)) {
+Completions completions = new Completions(current, engine);
+completions.measure(RESULTS, 4);
+completions.measure(RESULTS, 1);
+}
+}
+}
+if (selected("starts")) { Starts.measure(RESULTS, data); }
+}
+
+private static boolean selected(String part) { return SELECTED.matcher(part).find(); }
+
+private static Path copyOfDemonstration(String name) throws IOException {
+Server.copyData(DEMONSTRATION, FOLDER.resolve(name));
+return FOLDER.resolve(name);
+}
+
+private static Server release(Path data) throws Exception {
+// start.sh expects this file name
+Path jar = FOLDER.resolve("hito.jar");
+if (!Files.exists(jar)) { Files.copy(ReleasedJar.find(), jar); }
+return Server.service(jar, FOLDER.resolve("ready"), data, List.of());
+}
+
+/** It gets a database on Hito's PostgreSQL, so that neither side has a better server. */
+private static Server bareEngine(Path data) throws Exception {
+ServedDatabase served = new ServedDatabase(data);
+served.make("engine");
+return Server.of(EngineRest.class, "/engine", FOLDER.resolve("engine.log"), served.address("engine"));
+}
+
+private static String size(JdbcTemplate jdbc) {
+return jdbc.queryForObject("""
+                SELECT format('Large chamber: %s initiatives, %s ledger entries, %s organisations, %s audit entries, %s.',
+                  (SELECT count(*) FROM initiative), (SELECT count(*) FROM finance_movement), (SELECT count(*) FROM organisation),
+                  (SELECT count(*) FROM audit_entry), pg_size_pretty(pg_database_size(current_database())))
+                """, String.class);
+}
+
+private static long checkpoints(Path data) throws IOException {
+try (Stream<Path> files = Files.list(data.resolve("checkpoints"))) { return files.filter(it -> it.toString().endsWith(".json")).count(); }
+}
 }

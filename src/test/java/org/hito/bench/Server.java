@@ -74,17 +74,10 @@ final class Server implements AutoCloseable {
         }
     }
 
-    /** Starts another instance on the embedded database of the first. */
-    static Server copyOf(Path first, Path data) throws IOException, InterruptedException {
-        return hito(data, new ServedDatabase(first).settings());
-    }
+    
 
     static Server hito(Path data) throws IOException, InterruptedException {
-        return hito(data, List.of());
-    }
-
-    static Server hito(Path data, List<String> settings) throws IOException, InterruptedException {
-        return service(JAR, READY, data, settings);
+        return service(JAR, READY, data, List.of());
     }
 
     /** Starts Hito as the service file does. */
@@ -93,9 +86,7 @@ final class Server implements AutoCloseable {
         return hito(List.of("env", "HITO_JAR=" + jar, "HITO_READY=" + ready, "sh", START.toString()), data, settings);
     }
 
-    static Server jar(Path data, List<String> settings) throws IOException, InterruptedException {
-        return jar(JAR, data, settings);
-    }
+    
 
     /** With JVM options that make the start cheap, for tests that measure nothing. */
     static Server quickJar(Path jar, Path data, List<String> settings) throws IOException, InterruptedException {

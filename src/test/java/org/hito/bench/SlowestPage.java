@@ -1,5 +1,8 @@
 package org.hito.bench;
 
+import java.util.LinkedHashMap;
+import java.util.Comparator;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.time.Duration;
@@ -11,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.hito.bench.Row.Aim;
 import java.util.regex.Pattern;
 import org.hito.bench.data.GrowingPages;
 import org.hito.bench.data.GrowingPages.Page;
@@ -21,21 +25,23 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /**
- * Finds the slowest pages on the large data set, among those that links and filters lead to and those that grow with a
- * community.
+ * Compares the slowest pages of a large chamber with the director's Home. It finds them among the pages that links and filters
+ * lead to, and those that grow with a community.
  */
 final class SlowestPage {
+private static final Aim AIM = Aim.atMost(5);
+private static final int TURNS = 5;
 
-    private static final double FAST = Duration.ofMillis(100).toNanos();
-    private static final double SLOW = Duration.ofSeconds(1).toNanos();
-    private static final int TURNS = 3;
-    private static final int NAMED = 20;
+/** The table has this many kinds of page, and any others that miss the aim. */
+private static final int LISTED = 10;
+
+
 
     private static final List<String> READERS =
             List.of("director", "auditor", "chair", "secretary", "council1", "professional", "advisor1", "admin");
 
-    /** Pages that compute on demand: an export, and a comparison that shows its progress. */
-    private static final Set<String> ON_DEMAND = Set.of("/audit/clues.json?clue=SAME_FIRM", "/actors/duplicates");
+    /** The aim does not apply to downloads and previews. */
+private static final Pattern EXEMPT = Pattern.compile("\\.json|/erasure$");
 
     private static final String AT = "?at=";
 
@@ -43,82 +49,73 @@ final class SlowestPage {
     private static final Set<String> THEN =
             Set.of("director /initiatives/{one}", "director /bodies/{council}", "auditor /initiatives/{one}/dossier");
 
-    /** Links are also followed from these pages. Others of their kind lead to less data and miss some kinds of pages. */
+    /** Links are first followed from these pages. Others of their kind lead to less data and miss some kinds of pages. */
     private static final Set<String> LARGEST = Set.of("director /initiatives/{one}", "director /bodies/{council}");
 
     /** Filters to skip: those that produce a file or a proof, or compute on demand. */
     private static final Pattern FILTERS_APART =
             Pattern.compile("^[^?]*(\\.[a-z]+\\?|making|export|verif|proof|erasure|duplicates)");
 
-    private SlowestPage() {}
+    private final Map<String, Person> readers = new HashMap<>();
+private final Map<Page, Double> times = new LinkedHashMap<>();
+private final Set<String> filtersTried = new HashSet<>();
 
-    private static String earlier() {
-        return AT + TestClock.today().minusMonths(6);
-    }
+SlowestPage(Server server) throws Exception { for (String name : READERS) { readers.put(name, new Person(server, name)); } }
 
-    static void measure(Table table, Server large, Path data) throws Exception {
-        List<Page> pages;
-        try (Connection superuser = new ServedDatabase(data).superuser(TestServer.DATABASE)) {
-            pages = new ArrayList<>(GrowingPages.in(new JdbcTemplate(new SingleConnectionDataSource(superuser, true))));
-        }
-        List.copyOf(pages).stream()
-                .filter(it -> THEN.contains(it.name()))
-                .forEach(it -> pages.add(new Page(it.reader(), it.name() + AT, it.path() + earlier())));
-        List<String> largest = pages.stream()
-                .filter(it -> LARGEST.contains(it.name()))
-                .map(Page::path)
-                .toList();
-        Map<String, Person> readers = new HashMap<>();
-        List<Links> ways = List.of(new Links(), new Links(largest));
-        Set<String> filtersTried = new HashSet<>();
-        for (String name : READERS) {
-            readers.put(name, new Person(large, name));
-            pages.addAll(found(name, readers.get(name), ways, filtersTried));
-            System.out.printf("Slowest page: crawled as %s, %d pages so far%n", name, pages.size());
-        }
-        Map<Page, Double> once = new HashMap<>();
-        for (Page page : new LinkedHashSet<>(pages)) {
-            if (!ON_DEMAND.contains(page.path())) {
-                once.put(page, readers.get(page.reader()).open(page.path()));
-            }
-        }
-        table.note("Of %d pages with the large data, %d take longer than %s and %d longer than %s. The slowest:"
-                .formatted(once.size(), over(FAST, once), Row.millis(FAST), over(SLOW, once), Row.seconds(SLOW)));
-        List<Page> slowest = once.entrySet().stream()
-                .sorted(Map.Entry.<Page, Double>comparingByValue().reversed())
-                .limit(NAMED)
-                .map(Map.Entry::getKey)
-                .toList();
-        for (Page page : slowest) {
-            Turns.Work opening = () -> readers.get(page.reader()).open(page.path());
-            table.note("- %s: %s".formatted(page.name(), Row.millis(Turns.medians(0, TURNS, List.of(opening))[0])));
-        }
-    }
+void measure(Table table, List<Page> growing) throws Exception {
+visitAll(growing);
+Turns.Work home = () -> readers.get("director").open("/");
+double homeTime = Turns.medians(TURNS, 3 * TURNS, List.of(home))[0];
+for (var page : times.entrySet()) {
+// a first request also loads classes and parses templates
+if (page.getValue() > 2 * homeTime) { page.setValue(Math.min(page.getValue(), open(page.getKey()))); }
+}
+double median = Row.median(times.values().stream().mapToDouble(it -> it).toArray());
+table.note("%d pages were opened. The median took %s, and the director's Home %s.".formatted(times.size(), Row.millis(median), Row.millis(homeTime)));
+List<Page> slowestFirst = times.keySet().stream().sorted(Comparator.<Page, Double>comparing(times::get).reversed()).toList();
+Files.write(Path.of("target", "bench-pages.txt"), slowestFirst.stream().map(it -> Row.millis(times.get(it)) + " " + it.reader() + " " + it.path()).toList());
+Set<String> kinds = new HashSet<>();
+for (Page page : slowestFirst) {
+boolean wanted = kinds.size() < LISTED || !AIM.metBy(times.get(page) / homeTime);
+if (wanted && kinds.add(Links.kind(page.path().replaceFirst("\\?.*", "")))) {
+double[] medians = Turns.medians(0, TURNS, List.of(() -> open(page), home, home));
+table.add(Row.of(page.name() + " / Home", medians[0], (medians[1] + medians[2]) / 2, Row::millis, AIM, medians[2] / medians[1]));
+}
+}
+}
 
-    private static long over(double limit, Map<Page, Double> times) {
-        return times.values().stream().filter(it -> it > limit).count();
-    }
+private void visitAll(List<Page> growing) throws Exception {
+for (Page page : growing) {
+if (!EXEMPT.matcher(page.path()).find()) { visit(page.reader(), page.path()).orElseThrow(() -> new IllegalStateException(page + " did not open")); }
+if (THEN.contains(page.name())) { visit(page.reader(), page.path() + AT + TestClock.today().minusMonths(6)); }
+}
+List<String> first = new ArrayList<>();
+growing.stream().filter(it -> LARGEST.contains(it.name())).forEach(it -> first.add(it.path()));
+first.addAll(List.of("/", "/public"));
+Links links = new Links(first);
+for (String reader : READERS) {
+crawl(reader, links);
+System.out.printf("Crawled as %s, %d pages so far%n", reader, times.size());
+}
+}
 
-    /** Each filter is tried with one value and by one reader, because all combinations would take hours. */
-    private static List<Page> found(String name, Person reader, List<Links> ways, Set<String> filtersTried)
-            throws Exception {
-        List<Page> pages = new ArrayList<>();
-        List<String> filtered = new ArrayList<>();
-        for (Links links : ways) {
-            pages.addAll(links.follow(name, path -> {
-                Optional<String> page = reader.page(path);
-                page.stream()
-                        .flatMap(it -> Filters.on(path, it))
-                        .filter(it -> !FILTERS_APART.matcher(it).find() && filtersTried.add(Links.kind(it)))
-                        .forEach(filtered::add);
-                return page;
-            }));
-        }
-        for (String path : filtered) {
-            if (reader.page(path).isPresent()) {
-                pages.add(new Page(name, name + " " + Links.withoutIds(path), path));
-            }
-        }
-        return pages;
-    }
+/** Each filter is tried with one value and by one reader, because all combinations would take hours. */
+private void crawl(String reader, Links links) throws Exception {
+List<String> filtered = new ArrayList<>();
+links.follow(reader, path -> {
+Optional<String> page = EXEMPT.matcher(path).find() ? Optional.empty() : visit(reader, path);
+page.stream().flatMap(it -> Filters.on(path, it)).filter(it -> !FILTERS_APART.matcher(it).find() && filtersTried.add(Links.kind(it))).forEach(filtered::add);
+return page;
+});
+for (String path : filtered) { visit(reader, path); }
+}
+
+private Optional<String> visit(String reader, String path) throws Exception {
+long begin = System.nanoTime();
+Optional<String> html = readers.get(reader).page(path);
+if (html.isPresent()) { times.merge(new Page(reader, reader + " " + Links.withoutIds(path), path), (double) (System.nanoTime() - begin), Math::min); }
+return html;
+}
+
+private double open(Page page) throws Exception { return readers.get(page.reader()).open(page.path()); }
 }

@@ -12,27 +12,18 @@ import org.hito.bench.bare.BareStarter;
  */
 final class Starts {
 
-    private static final int TURNS = 3;
+    
 
     private Starts() {}
 
     static void measure(Table table, Path data) throws Exception {
         Path bare = data.resolveSibling("bare");
-        double[] medians = Turns.medians(
-                1,
-                TURNS,
-                List.of(
-                        () -> start(Server.hito(data, List.of())),
-                        () -> start(Server.jar(data, List.of())),
-                        () -> bare(bare),
-                        () -> bare(bare)));
-        add(table, "start as a service with data present, beside a bare starter", medians[0], medians);
-        add(table, "the same by java -jar hito.jar", medians[1], medians);
-    }
-
-    private static void add(Table table, String name, double hito, double... medians) throws IOException {
-        table.add(Row.of(name, hito, medians[2], Row::seconds, Aim.atMost(1.5), medians[3] / medians[2]));
-    }
+        // the first start creates its database
+bare(bare);
+double before = bare(bare);
+double hito = start(Server.hito(data));
+double after = bare(bare);
+table.add(Row.of("start of the service / bare starter", hito, (before + after) / 2, Row::seconds, Aim.atMost(1.5), after / before)); }
 
     private static double start(Server server) {
         try (server) {

@@ -19,9 +19,7 @@ final class Turns {
         double measure() throws Exception;
     }
 
-    interface Preparation {
-        void make() throws Exception;
-    }
+    
 
     /** The time limit. Slower work gets fewer turns. */
     private static final Duration PATIENCE = Duration.ofSeconds(90);
@@ -37,18 +35,14 @@ final class Turns {
 
     /** @param patience the time after which no more turns begin */
     static double[] medians(int warm, int turns, Duration patience, List<Work> all) throws Exception {
-        round(warm, 1, patience, () -> {}, all);
-        return medians(round(turns, FEWEST, patience, () -> {}, all));
+        round(warm, 1, patience, all); return medians(round(turns, FEWEST, patience, all));
     }
 
     /**
      * Returns the median of each piece of work, corrected for the machine's speed, which varies more between turns than the
      * sides differ within one.
-     *
-     * @param before runs before each turn and is not measured
      */
-    static double[] atOnePace(int turns, Duration patience, Preparation before, List<Work> all) throws Exception {
-        List<double[]> seen = round(turns, FEWEST, patience, before, all);
+    static double[] atOnePace(int turns, Duration patience, List<Work> all) throws Exception { List<double[]> seen = round(turns, FEWEST, patience, all);
         double usual = Row.median(seen.stream().mapToDouble(Turns::pace).toArray());
         return medians(seen.stream()
                 .map(turn ->
@@ -67,7 +61,7 @@ final class Turns {
                 .toArray();
     }
 
-    private static List<double[]> round(int turns, int fewest, Duration patience, Preparation before, List<Work> all)
+    private static List<double[]> round(int turns, int fewest, Duration patience,  List<Work> all)
             throws Exception {
         List<double[]> seen = new ArrayList<>();
         List<Integer> order =
@@ -75,7 +69,7 @@ final class Turns {
         Random chance = new Random(turns);
         long end = System.nanoTime() + patience.toNanos();
         while (seen.size() < turns && (seen.size() < fewest || System.nanoTime() < end)) {
-            before.make();
+            
             double[] turn = new double[all.size()];
             // work is a fifth faster after other work on the same server, so the order is shuffled
             Collections.shuffle(order, chance);

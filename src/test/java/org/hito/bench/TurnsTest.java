@@ -14,13 +14,12 @@ class TurnsTest {
     @Test
     void varyingMachineSpeedDoesNotChangeTheRatio() throws Exception {
         double[][] turns = {{100, 90}, {200, 80}, {300, 270}};
-        AtomicInteger turn = new AtomicInteger(-1);
+        AtomicInteger calls = new AtomicInteger();
 
         double[] found = Turns.atOnePace(
                 turns.length,
                 Duration.ofDays(1),
-                turn::incrementAndGet,
-                List.of(() -> turns[turn.get()][0], () -> turns[turn.get()][1]));
+                List.of(() -> turns[calls.getAndIncrement() / 2][0], () -> turns[calls.getAndIncrement() / 2][1]));
 
         assertThat(found[1] / found[0]).isCloseTo(0.9, within(1e-9));
         assertThat(found[0] + found[1]).isCloseTo(280, within(1e-9));

@@ -15,37 +15,17 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Measures the bytes transferred until a page has finished loading, including headers. */
-public final class PageWeight {
+final class PageWeight {
 
     /**
      * @param cold the bytes transferred on a first visit
      * @param warm the bytes transferred on a repeat visit
      */
-    public record Bytes(long cold, long warm) {}
+    record Bytes(long cold, long warm) {}
 
     private PageWeight() {}
 
-    /** Empty if no browser is installed. */
-    public static Optional<Bytes> of(int port, String person, String path) {
-        Optional<Path> program = Browsers.program();
-        if (program.isEmpty()) {
-            return Optional.empty();
-        }
-        try (Playwright playwright = Browsers.playwright()) {
-            Browser browser = playwright
-                    .chromium()
-                    .launch(new LaunchOptions().setExecutablePath(program.get()).setArgs(Browsers.ARGUMENTS));
-            String base = "http://127.0.0.1:" + port;
-            BrowserContext signedIn = browser.newContext();
-            Page signIn = signedIn.newPage();
-            signIn.navigate(base + "/sign-in");
-            signIn.fill("#username", person);
-            signIn.fill("#password", "hito-demo");
-            signIn.press("#password", "Enter");
-            signIn.waitForLoadState(LoadState.NETWORKIDLE);
-            return Optional.of(of(browser, signedIn.cookies(), base + path));
-        }
-    }
+    
 
     /** Measures with an empty cache, in a browser that is already running. */
     static Bytes of(Browser browser, List<Cookie> cookies, String address) {

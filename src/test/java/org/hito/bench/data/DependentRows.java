@@ -33,7 +33,7 @@ final class DependentRows {
     }
 
     /** @param begin the root ids, which are known to belong to the copied records */
-    DependentRows(List<Line> all, Set<String> begin) {
+    private DependentRows(List<Line> all, Set<String> begin) {
         ids.addAll(begin);
         Set<String> shared = new HashSet<>();
         List<Line> open = new ArrayList<>();

@@ -32,10 +32,9 @@ public final class LargeData {
     private static final List<String> NAMES = List.of("name", "name_key");
 
     /** Above this many copies, it is faster to drop and rebuild the indexes. */
-    private static final int MANY = 50;
+    private static final int MANY = 20;
 
-    /** Copies of a single record are numbered from here, so that they do not clash with copies of the whole database. */
-    private static final int OF_ONE = 1_000_000;
+    
 
     /** Shorter texts have no digest. */
     private static final int SEALED = 40;
@@ -58,25 +57,8 @@ public final class LargeData {
      * @param data the folder whose key signs the audit entries of the copies
      */
     public static void grow(Connection superuser, int times, Path data) throws SQLException, IOException {
-        grow(superuser, times, "", Map.of(), data);
-    }
-
-    /**
-     * Multiplies a single record, in any database that contains an engine. The copies get no audit entries.
-     *
-     * @param id the id of the record to multiply
-     * @param columns by table, the column that holds this id in the rows to copy with it
-     */
-    public static void grow(Connection superuser, int times, String id, Map<String, String> columns)
-            throws SQLException, IOException {
-        grow(superuser, times, id, columns, null);
-    }
-
-    private static void grow(
-            Connection superuser, int times, String id, Map<String, String> columns, @Nullable Path data)
-            throws SQLException, IOException {
         superuser.setAutoCommit(false);
-        new LargeData(superuser, times).grow(id, columns, data);
+        new LargeData(superuser, times).grow(data);
         superuser.commit();
         superuser.setAutoCommit(true);
         try (Statement statement = superuser.createStatement()) {
@@ -84,18 +66,11 @@ public final class LargeData {
         }
     }
 
-    private void grow(String id, Map<String, String> columns, @Nullable Path data) throws SQLException, IOException {
-        boolean whole = columns.isEmpty();
-        List<Line> all = new ArrayList<>();
-        for (Table table : Catalogue.read(database)) {
-            if (whole && !table.isOneOf(CopiedAuditLog.TABLES)) {
-                all.addAll(read(table, ""));
-            } else if (table.isOneOf(columns.keySet())) {
-                all.addAll(read(table, " WHERE %s = '%s'".formatted(columns.get(table.plainName()), id)));
-            }
-        }
-        DependentRows dependentRows = whole ? DependentRows.ofAll(all) : new DependentRows(all, Set.of(id));
-        List<Line> lines = dependentRows.lines();
+    private void grow(Path data) throws SQLException, IOException {
+List<Line> all = new ArrayList<>();
+for (Table table : Catalogue.read(database)) { if (!table.isOneOf(CopiedAuditLog.TABLES)) { all.addAll(read(table)); } }
+DependentRows dependentRows = DependentRows.ofAll(all);
+List<Line> lines = dependentRows.lines();
         Words words = new Words(dependentRows.ids());
         Distinct distinct = new Distinct(lines);
         words.add(names(lines));
@@ -107,32 +82,29 @@ public final class LargeData {
                 .add(text(it, words, distinct.of(it, words))));
         try (Statement statement = database.createStatement()) {
             statement.execute("SET LOCAL session_replication_role = replica");
-            if (data != null) {
-                // a running application may be indexing entries, and it locks this table first
+            // a running application may be indexing entries, and it locks this table first
                 statement.execute("LOCK TABLE audit_word_until");
-            }
-            List<String> indexes = whole && copies > MANY ? Indexes.drop(database) : List.of();
+            List<String> indexes = copies > MANY ? Indexes.drop(database) : List.of();
             for (Map.Entry<Table, List<Text>> table : tables.entrySet()) {
-                write(table.getKey(), table.getValue(), whole ? 0 : OF_ONE);
+                write(table.getKey(), table.getValue());
             }
-            if (data != null) {
+            
                 CheckpointKey key = CheckpointKey.readOrCreate(CheckpointKey.file(data));
                 new CopiedAuditLog(database, words, distinct, copies, key).write();
                 statement.execute("UPDATE council_minutes_series s SET last = greatest(last, "
                         + "(SELECT max(number) FROM council_minutes m WHERE m.body = s.body))");
                 statement.execute("SELECT setval(quote_ident(sequencename), last_value * " + (copies + 1)
                         + ") FROM pg_sequences WHERE schemaname = 'public' AND last_value IS NOT NULL");
-            }
             for (String index : indexes) {
                 statement.execute(index);
             }
         }
     }
 
-    private List<Line> read(Table table, String condition) throws SQLException, IOException {
+    private List<Line> read(Table table) throws SQLException, IOException {
         try (InputStream rows = new PGCopyInputStream(
                 database.unwrap(PGConnection.class),
-                "COPY (SELECT %s FROM %s%s) TO STDOUT".formatted(table.columnNames(), table.name(), condition))) {
+                "COPY (SELECT %s FROM %s) TO STDOUT".formatted(table.columnNames(), table.name()))) {
             return new String(rows.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
                     .map(it -> Line.of(table, it))
@@ -187,11 +159,11 @@ public final class LargeData {
         return Text.of(parts);
     }
 
-    private void write(Table table, List<Text> rows, int first) throws SQLException {
+    private void write(Table table, List<Text> rows) throws SQLException {
         try (Rows to = new Rows(copy, table.withColumns())) {
             for (int i = 1; i <= copies; i++) {
                 for (Text row : rows) {
-                    row.write(first + i, to.next());
+                    row.write(i, to.next());
                 }
             }
         }

@@ -27,10 +27,7 @@ public final class ServedDatabase {
         return url(name) + "?user=" + PostgresServer.SUPERUSER + "&password=" + password();
     }
 
-    /** Returns the settings with which another instance can use this database. */
-    public List<String> settings() throws IOException {
-        return settings(TestServer.DATABASE);
-    }
+    
 
     /** Creates an empty database on the same server, unless one with that name exists. */
     public void make(String name) throws SQLException, IOException {
@@ -44,18 +41,13 @@ public final class ServedDatabase {
         }
     }
 
-    /** Creates a separate database on the same server, and returns the settings with which an instance can use it. */
-    public List<String> another(String name) throws SQLException, IOException {
-        make(name);
-        return settings(name);
-    }
-
-    private List<String> settings(String name) throws IOException {
+    /** Returns the settings with which another instance can use the database. */
+public List<String> settings() throws IOException {
         EmbeddedDatabasePasswords embeddedDatabasePasswords =
                 EmbeddedDatabasePasswords.readOrCreate(folder.resolve("passwords.properties"));
         return List.of(
                 "--spring.profiles.active=demo",
-                "--spring.datasource.url=" + url(name),
+                "--spring.datasource.url=" + url(TestServer.DATABASE),
                 "--spring.datasource.username=" + EmbeddedDatabase.APPLICATION,
                 "--spring.datasource.password=" + embeddedDatabasePasswords.application(),
                 "--spring.flyway.user=" + EmbeddedDatabase.OWNER,

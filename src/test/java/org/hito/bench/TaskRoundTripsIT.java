@@ -1,5 +1,7 @@
 package org.hito.bench;
 
+import org.hito.testing.Depth;
+import org.hito.testing.AtDepth;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -27,10 +29,10 @@ import tools.jackson.databind.node.ObjectNode;
  * Counts the SQL round trips of completing a task and of casting a ballot. The limits are exact, so one more round trip
  * fails the test.
  */
-@DemoTest
+@DemoTest @AtDepth(Depth.THOROUGH)
 @Import(RoundTrips.class)
 @OwnContext("counts round trips in the data source")
-class RoundTripsBench {
+class TaskRoundTripsIT {
 
     /** The round trips of the stock engine with full history and two variables. */
     private static final int STOCK_COMPLETE = 26;
