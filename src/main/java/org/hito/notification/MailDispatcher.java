@@ -20,6 +20,9 @@ import org.springframework.stereotype.Component;
  * Sends queued mails one by one, outside any transaction: it claims a mail (committed, so that no other instance takes it),
  * sends it and stores the result. After a crash between sending and storing, the mail is sent again with the same Message-ID
  * when the claim expires. This cannot be prevented; only the receiver can detect the duplicate.
+ *
+ * <p>A failure of the server or of the sender's account pauses the whole queue. After the pause, one instance tries one mail,
+ * and the others follow only if the server is back.
  */
 @Component
 class MailDispatcher {
@@ -36,7 +39,7 @@ class MailDispatcher {
     private final Optional<MailTransport> transport;
     private final Clock clock;
     private final MessageHold hold;
-    private volatile boolean serverAway;
+    private final MailPauseTable pause;
 
     MailDispatcher(
             MailTable mails,
@@ -45,7 +48,8 @@ class MailDispatcher {
             NotificationKinds notificationKinds,
             ObjectProvider<MailTransport> transport,
             Clock clock,
-            MessageHold hold) {
+            MessageHold hold,
+            MailPauseTable pause) {
         this.mails = mails;
         this.readers = readers;
         this.notifications = notifications;
@@ -53,6 +57,7 @@ class MailDispatcher {
         this.transport = Optional.ofNullable(transport.getIfAvailable());
         this.clock = clock;
         this.hold = hold;
+        this.pause = pause;
     }
 
     /** Sends the mails that are due, until none is left or a failure shows that the others would fail too. */
@@ -60,42 +65,80 @@ class MailDispatcher {
         if (hold.isActive()) {
             return;
         }
-        transport.ifPresent(open -> {
-            boolean on = true;
-            while (on) {
-                Optional<Mail> mail = mails.claim(now(), now().plus(CLAIM));
-                on = mail.isPresent() && send(mail.get(), open);
+        transport.ifPresent(it -> {
+            try (MailTransport.Batch batch = it.openBatch()) {
+                boolean more = true;
+                while (more) {
+                    more = sendNext(batch, it.displaysOnly());
+                }
             }
         });
     }
 
-    private boolean send(Mail mail, MailTransport open) {
-        Addressee reader = readers.of(mail).orElse(null);
-        try {
-            if (reader == null) {
-                throw new SendFailed(FailureReason.RECIPIENT_REJECTED, "no-address");
-            }
-            open.send(mail, reader, open.displaysOnly() ? List.of() : attachments(mail));
-            mails.sent(mail.id(), now());
-            if (mail.kind().equals(Mail.ACCOUNT) && !open.displaysOnly()) {
-                mails.clearBody(mail.id());
-            }
-            logAvailability(false, "");
-            return true;
-        } catch (SendFailed failure) {
-            String reason = failure.detail();
-            Effect effect = failure.reason().effect();
-            boolean away = effect == Effect.ALL_WAIT;
-            boolean forGood =
-                    effect == Effect.REFUSE || (effect == Effect.RETRY && MailBackoff.expired(mail.at(), now()));
-            mails.failed(
-                    mail.id(),
-                    forGood ? Mail.State.REFUSED : Mail.State.WAITING,
-                    now().plus(MailBackoff.after(mail.tries())),
-                    reason);
-            logAvailability(away, reason);
-            return !away;
+    /** Returns whether to go on with another mail. */
+    private boolean sendNext(MailTransport.Batch batch, boolean displaysOnly) {
+        int failures = pause.failures();
+        if (failures > 0 && !pause.claimAttempt(now(), now().plus(CLAIM))) {
+            return false;
         }
+        Optional<Delivery> next = claimNext();
+        if (next.isPresent()) {
+            Mail mail = next.get().mail();
+            try {
+                batch.send(mail, next.get().reader(), displaysOnly ? List.of() : attachments(mail));
+                mails.sent(mail.id(), now());
+                if (mail.kind().equals(Mail.ACCOUNT) && !displaysOnly) {
+                    mails.clearBody(mail.id());
+                }
+            } catch (SendFailed failure) {
+                if (failure.reason().effect() == Effect.ALL_WAIT) {
+                    pauseQueue(mail, failure, failures + 1);
+                    return false;
+                }
+                deferOrRefuse(mail, failure);
+            }
+        }
+        if (failures > 0) {
+            pause.end();
+            LOG.info("The mail queue is no longer paused");
+        }
+        return next.isPresent();
+    }
+
+    private record Delivery(Mail mail, Addressee reader) {}
+
+    /** Claims the next due mail that still has a recipient, and refuses those before it that have none. */
+    private Optional<Delivery> claimNext() {
+        while (true) {
+            Mail mail = mails.claim(now(), now().plus(CLAIM)).orElse(null);
+            if (mail == null) {
+                return Optional.empty();
+            }
+            Optional<Addressee> reader = readers.of(mail);
+            if (reader.isPresent()) {
+                return Optional.of(new Delivery(mail, reader.get()));
+            }
+            deferOrRefuse(mail, new SendFailed(FailureReason.RECIPIENT_REJECTED, "no-address"));
+        }
+    }
+
+    private void pauseQueue(Mail mail, SendFailed failure, int failures) {
+        pause.save(failures, failure.reason(), now().plus(MailBackoff.pauseAfter(failures)));
+        // The mail is not at fault, so only the pause delays it.
+        mails.failed(mail.id(), Mail.State.WAITING, now(), failure.detail());
+        if (failures == 1) {
+            LOG.warn("The mail server does not take mail, so the queue is paused: {}", failure.detail());
+        }
+    }
+
+    private void deferOrRefuse(Mail mail, SendFailed failure) {
+        Effect effect = failure.reason().effect();
+        boolean refused = effect == Effect.REFUSE || (effect == Effect.RETRY && MailBackoff.expired(mail.at(), now()));
+        mails.failed(
+                mail.id(),
+                refused ? Mail.State.REFUSED : Mail.State.WAITING,
+                now().plus(MailBackoff.after(mail.tries())),
+                failure.detail());
     }
 
     /** Every mail links to its files, so one that cannot be produced does not hold the mail back. */
@@ -107,18 +150,6 @@ class MailDispatcher {
         } catch (RuntimeException e) {
             LOG.error("Mail {} is sent without its attachments: {}", mail.id(), MailErrorText.cause(e));
             return List.of();
-        }
-    }
-
-    /** Logs once when the mail server becomes unavailable and once when it recovers. */
-    private void logAvailability(boolean away, String reason) {
-        if (away != serverAway) {
-            serverAway = away;
-            if (away) {
-                LOG.warn("The mail server does not take mail, which waits: {}", reason);
-            } else {
-                LOG.info("The mail server takes mail again");
-            }
         }
     }
 

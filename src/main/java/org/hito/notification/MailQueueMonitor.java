@@ -51,6 +51,8 @@ public class MailQueueMonitor implements MeterBinder {
      * @param publicUrl the base URL of links in mails
      * @param untold the number of events whose mails are not written yet
      * @param lastError the error of the latest failed mail
+     * @param pausedUntil when the paused queue tries the server again; null if it is not paused
+     * @param pauseReason why the queue is paused, as the name of a {@code FailureReason}; null if it is not paused
      */
     @Schema(name = "MailStanding")
     public record MailQueueStatus(
@@ -63,7 +65,9 @@ public class MailQueueMonitor implements MeterBinder {
             int untold,
             @Nullable Instant oldestWaiting,
             @Nullable Instant lastSent,
-            @Nullable String lastError) {
+            @Nullable String lastError,
+            @Nullable Instant pausedUntil,
+            @Nullable String pauseReason) {
 
         public boolean failing() {
             return lastError != null;
@@ -96,6 +100,8 @@ public class MailQueueMonitor implements MeterBinder {
                           (SELECT count(*) FROM notification_outbox WHERE told_at IS NULL) AS untold,
                           min(at) FILTER (WHERE state = 'WAITING') AS oldest,
                           max(sent_at) AS last_sent,
+                          (SELECT next_try FROM notification_pause) AS paused_until,
+                          (SELECT reason FROM notification_pause) AS pause_reason,
                           coalesce(
                             (SELECT last_error FROM notification_mail WHERE state <> 'SENT' AND last_error IS NOT NULL ORDER BY next_try DESC LIMIT 1),
                             (SELECT last_error FROM notification_outbox WHERE told_at IS NULL AND last_error IS NOT NULL ORDER BY next_try DESC LIMIT 1)
@@ -112,7 +118,9 @@ public class MailQueueMonitor implements MeterBinder {
                         row.getInt("untold"),
                         instant(row.getTimestamp("oldest")),
                         instant(row.getTimestamp("last_sent")),
-                        row.getString("last_error")))
+                        row.getString("last_error"),
+                        instant(row.getTimestamp("paused_until")),
+                        row.getString("pause_reason")))
                 .single();
     }
 

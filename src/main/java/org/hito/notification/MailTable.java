@@ -84,13 +84,16 @@ class MailTable {
                 .update();
     }
 
-    /** Claims a waiting mail, so that no other caller gets it before the given time. */
+    /**
+     * Claims a waiting mail, so that no other caller gets it before the given time. Mails with fewer attempts come first, so
+     * that one which pauses the queue every time cannot block the others.
+     */
     Optional<Mail> claim(Instant now, Instant until) {
         return jdbc.sql(
                         """
                         UPDATE notification_mail SET next_try = :until, tries = tries + 1 WHERE id = (
                           SELECT id FROM notification_mail WHERE state = 'WAITING' AND next_try <= :now
-                          ORDER BY next_try, id LIMIT 1 FOR UPDATE SKIP LOCKED)
+                          ORDER BY tries, next_try, id LIMIT 1 FOR UPDATE SKIP LOCKED)
                         RETURNING *
                         """)
                 .param("now", Timestamp.from(now))
@@ -153,14 +156,15 @@ class MailTable {
         return query.query(ROW).list();
     }
 
-    /** @param delayed mails that have failed and still wait */
+    /** @param delayed mails that wait because they have failed or the queue is paused */
     record Undelivered(int refused, int delayed) {}
 
     Undelivered undelivered(Instant refusedSince, Instant writtenBefore) {
         return jdbc.sql(
                         """
                         SELECT (SELECT count(*) FROM notification_mail WHERE state = 'REFUSED' AND next_try > ?) AS refused,
-                          (SELECT count(*) FROM notification_mail WHERE state = 'WAITING' AND last_error IS NOT NULL AND at < ?) AS delayed
+                          (SELECT count(*) FROM notification_mail WHERE state = 'WAITING' AND at < ?
+                                  AND (last_error IS NOT NULL OR EXISTS (SELECT FROM notification_pause))) AS delayed
                         """)
                 .params(Timestamp.from(refusedSince), Timestamp.from(writtenBefore))
                 .query((row, n) -> new Undelivered(row.getInt("refused"), row.getInt("delayed")))

@@ -29,13 +29,16 @@ class RetryAllMails implements ButtonCommand<None, RetryAllMails.Retried> {
     private final People people;
     private final AuditLog auditLog;
     private final Clock clock;
+    private final MailPauseTable pause;
 
-    RetryAllMails(MailTable mails, OutboxTable outbox, People people, AuditLog auditLog, Clock clock) {
+    RetryAllMails(
+            MailTable mails, OutboxTable outbox, People people, AuditLog auditLog, Clock clock, MailPauseTable pause) {
         this.mails = mails;
         this.outbox = outbox;
         this.people = people;
         this.auditLog = auditLog;
         this.clock = clock;
+        this.pause = pause;
     }
 
     @Override
@@ -46,6 +49,7 @@ class RetryAllMails implements ButtonCommand<None, RetryAllMails.Retried> {
     @Override
     public Retried execute(None none) {
         int count = mails.retry(null, clock.instant()) + outbox.retry(clock.instant());
+        pause.retry(clock.instant());
         auditLog.record(
                 AuditEntry.of(AuditStream.SYSTEM, "notification.all-retried").with("count", count));
         return new Retried(count);

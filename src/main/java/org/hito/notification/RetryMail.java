@@ -30,13 +30,21 @@ class RetryMail implements ButtonCommand<UUID, MailQueueMonitor.QueuedMail>, Sub
     private final People people;
     private final AuditLog auditLog;
     private final Clock clock;
+    private final MailPauseTable pause;
 
-    RetryMail(MailQueueMonitor queue, MailTable mails, People people, AuditLog auditLog, Clock clock) {
+    RetryMail(
+            MailQueueMonitor queue,
+            MailTable mails,
+            People people,
+            AuditLog auditLog,
+            Clock clock,
+            MailPauseTable pause) {
         this.queue = queue;
         this.mails = mails;
         this.people = people;
         this.auditLog = auditLog;
         this.clock = clock;
+        this.pause = pause;
     }
 
     @Override
@@ -61,6 +69,7 @@ class RetryMail implements ButtonCommand<UUID, MailQueueMonitor.QueuedMail>, Sub
             throw StateConflict.harmless("problem.mail-sent");
         }
         mails.retry(id, clock.instant());
+        pause.retry(clock.instant());
         auditLog.record(
                 AuditEntry.of(AuditStream.SYSTEM, "notification.retried").with("mail", id.toString()));
         return queue.line(mails.find(id).orElse(mail));

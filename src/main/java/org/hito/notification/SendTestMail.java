@@ -54,6 +54,7 @@ public class SendTestMail implements InputCommand<None, SendTestMail.TestMailReq
     private final TransactionTemplate transaction;
     private final Clock clock;
     private final MessageHold hold;
+    private final MailPauseTable pause;
 
     SendTestMail(
             ObjectProvider<MailTransport> transport,
@@ -63,7 +64,8 @@ public class SendTestMail implements InputCommand<None, SendTestMail.TestMailReq
             AuditLog auditLog,
             TransactionTemplate transaction,
             Clock clock,
-            MessageHold hold) {
+            MessageHold hold,
+            MailPauseTable pause) {
         this.transport = transport.getIfAvailable();
         this.mailRenderer = mailRenderer;
         this.people = people;
@@ -72,6 +74,7 @@ public class SendTestMail implements InputCommand<None, SendTestMail.TestMailReq
         this.transaction = transaction;
         this.clock = clock;
         this.hold = hold;
+        this.pause = pause;
     }
 
     /**
@@ -119,6 +122,8 @@ public class SendTestMail implements InputCommand<None, SendTestMail.TestMailReq
         Mail mail = mail(administrator, address);
         try {
             transport.send(mail, new Addressee(mail.id(), address, address), List.of());
+            // The server takes mail, so the queue need not wait for the end of its pause.
+            pause.retry(clock.instant());
             return new TestMailResult(
                     true, null, messageFormatter.format("notification.test.sent", Map.of("to", address)), null);
         } catch (SendFailed failure) {

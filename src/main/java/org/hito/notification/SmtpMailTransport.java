@@ -56,11 +56,29 @@ class SmtpMailTransport implements MailTransport {
 
     @Override
     public void send(Mail mail, Addressee reader, List<Attachment> attachments) {
-        try {
-            sender.send(message(mail, reader, attachments));
-        } catch (MessagingException | UnsupportedEncodingException e) {
-            throw new SendFailed(FailureReason.MESSAGE_REJECTED, MailErrorText.cause(e));
+        try (Batch batch = openBatch()) {
+            batch.send(mail, reader, attachments);
         }
+    }
+
+    @Override
+    public Batch openBatch() {
+        SmtpSender.Connection connection = sender.newConnection();
+        return new Batch() {
+            @Override
+            public void send(Mail mail, Addressee reader, List<Attachment> attachments) {
+                try {
+                    connection.send(message(mail, reader, attachments));
+                } catch (MessagingException | UnsupportedEncodingException e) {
+                    throw new SendFailed(FailureReason.MESSAGE_REJECTED, MailErrorText.cause(e));
+                }
+            }
+
+            @Override
+            public void close() {
+                connection.close();
+            }
+        };
     }
 
     private InternetAddress from() throws UnsupportedEncodingException {

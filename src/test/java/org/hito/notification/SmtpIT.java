@@ -54,6 +54,7 @@ import org.hito.notification.NotificationScene.Council;
 import org.hito.notification.smtp.ScriptedSmtp;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.MovableClock;
+import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
@@ -65,8 +66,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.config.AutowireCapableBeanFactory;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.http.MediaType;
@@ -82,7 +85,9 @@ import org.springframework.test.web.servlet.request.RequestPostProcessor;
         properties = {
             "hito.mail.from=avisos@hito.example",
             "hito.mail.public-url=https://hito.example",
-            "spring.mail.host=127.0.0.1"
+            "spring.mail.host=127.0.0.1",
+            "spring.mail.username=hito",
+            "spring.mail.password=secret"
         })
 @ExtendWith(OutputCaptureExtension.class)
 @OwnContext("sends to an SMTP server")
@@ -145,6 +150,9 @@ class SmtpIT {
     @Autowired
     MinutesPdf minutesPdf;
 
+    @Autowired
+    AutowireCapableBeanFactory beans;
+
     private Optional<GreenMail> server = Optional.empty();
 
     @DynamicPropertySource
@@ -156,6 +164,7 @@ class SmtpIT {
     void begin() {
         jdbc.update("DELETE FROM notification_outbox");
         jdbc.update("DELETE FROM notification_mail");
+        jdbc.update("DELETE FROM notification_pause");
         clock.moveTo(clock.instant());
     }
 
@@ -257,6 +266,117 @@ class SmtpIT {
     }
 
     @Test
+    void dueMailsShareOneSignInAndAnEmptyQueueNeedsNone() throws Exception {
+        scene.called(scene.council(3), "M1");
+        try (ScriptedSmtp smtp = new ScriptedSmtp(PORT)) {
+            rounds.run();
+            rounds.run();
+            assertThat(smtp.messages()).hasSize(3);
+            assertThat(smtp.signIns()).isOne();
+        }
+    }
+
+    @Test
+    void aServerThatHangsUpBetweenMailsGetsEachOnce() throws Exception {
+        scene.called(scene.council(3), "M1");
+        try (ScriptedSmtp smtp = new ScriptedSmtp(PORT).replying("NOOP", ScriptedSmtp.HANG_UP)) {
+            rounds.run();
+            assertThat(smtp.messages()).hasSize(3).doesNotHaveDuplicates();
+            assertThat(smtp.signIns()).isEqualTo(3);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "greeting, 421 4.7.0 Try again later, SERVER_BUSY, is busy",
+        "AUTH, 454 4.7.0 Too many login attempts, SERVER_BUSY, is busy",
+        "AUTH, 535 5.7.8 Username and Password not accepted, PASSWORD_REJECTED, rejected the username or password",
+        "AUTH, '', UNREACHABLE, could not connect",
+        "MAIL, '', SERVER_BUSY, is busy"
+    })
+    void aPauseIsExplainedToTheAdministrator(String command, String reply, String reason, String explanation)
+            throws Exception {
+        scene.called(scene.council(3), "M1");
+        try (ScriptedSmtp smtp = new ScriptedSmtp(PORT).replying(command, reply)) {
+            rounds.run();
+            rounds.run();
+        }
+        assertThat(tries()).containsExactlyInAnyOrder(1, 0, 0);
+        mvc.perform(get("/api/mail-queue").with(as.person("admin")))
+                .andExpect(jsonPath("$.pauseReason").value(reason))
+                .andExpect(jsonPath("$.pausedUntil").isNotEmpty());
+        assertThat(queuePage()).contains("Sending is paused", explanation, reply);
+        clock.advance(Duration.ofMinutes(16));
+        assertThat(startPage("admin")).contains("el envío falla: 3");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"454 4.7.0 Too many login attempts", "535 5.7.8 Username and Password not accepted"})
+    void allInstancesTogetherSignInOnceAfterEachGrowingPause(String reply) throws Exception {
+        List<MailDispatcher> instances = List.of(mailDispatcher, beans.createBean(MailDispatcher.class));
+        scene.called(scene.council(3), "M1");
+        try (ScriptedSmtp smtp = new ScriptedSmtp(PORT).replying("AUTH", reply)) {
+            rounds.run();
+            int signIns = 1;
+            for (int seconds : List.of(30, 60, 120, 240, 480, 900, 900)) {
+                clock.advance(Duration.ofSeconds(seconds - 1));
+                instances.forEach(MailDispatcher::sendDue);
+                assertThat(smtp.signIns()).isEqualTo(signIns);
+                clock.advance(Duration.ofSeconds(1));
+                instances.parallelStream().forEach(MailDispatcher::sendDue);
+                assertThat(smtp.signIns()).isEqualTo(++signIns);
+            }
+            smtp.replying("AUTH", "235 accepted");
+            clock.advance(Duration.ofMinutes(15));
+            mailDispatcher.sendDue();
+            assertThat(smtp.messages()).hasSize(3);
+        }
+        assertThat(queuePage()).doesNotContain("Sending is paused");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"retry", "test"})
+    void aRetryOrASuccessfulTestMailCutsThePauseShort(String action) throws Exception {
+        scene.called(scene.council(3), "M1");
+        rounds.run();
+        started();
+        rounds.run();
+        assertThat(state()).isEqualTo("WAITING");
+
+        mvc.perform(post("/api/mail-queue/" + action).with(as.person(scene.person("administrator", "ADMINISTRATOR"))))
+                .andExpect(status().isOk());
+        mailDispatcher.sendDue();
+
+        assertThat(jdbc.queryForList("SELECT state FROM notification_mail", String.class))
+                .containsExactly("SENT", "SENT", "SENT");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"RCPT, 450 4.2.0 greylisted", "RCPT, 554 5.7.1 Relay access denied", "., 451 4.3.2 later"})
+    void aReplyAboutOneMailKeepsTheQueueAndTheConnectionGoing(String command, String reply) throws Exception {
+        scene.called(scene.council(3), "M1");
+        try (ScriptedSmtp smtp = new ScriptedSmtp(PORT).replying(command, reply)) {
+            rounds.run();
+            rounds.run();
+            assertThat(smtp.signIns()).isOne();
+        }
+        assertThat(tries()).containsExactly(1, 1, 1);
+        assertThat(state()).isEqualTo("WAITING");
+        assertThat(queuePage()).doesNotContain("Sending is paused");
+    }
+
+    @Test
+    void aMailThatPausesTheQueueGivesWayToNewerOnes() {
+        Council council = scene.council(1);
+        scene.called(council, "M1");
+        rounds.run();
+        clock.advance(Duration.ofMinutes(1));
+        scene.called(council, "M2");
+        rounds.run();
+        assertThat(tries()).containsExactly(1, 1);
+    }
+
+    @Test
     void mailToARejectedRecipientIsMarkedRefused() throws Exception {
         Council council = scene.council(1);
         scene.called(council, "M1");
@@ -319,9 +439,7 @@ class SmtpIT {
         scene.called(scene.council(3), "M1");
         try (ScriptedSmtp rejecting = new ScriptedSmtp(PORT).replying(command, reply)) {
             rounds.run();
-            assertThat(jdbc.queryForList("SELECT tries FROM notification_mail", Integer.class))
-                    .as("the round ends at the first failure")
-                    .containsExactlyInAnyOrder(1, 0, 0);
+            assertThat(tries()).as("the round ends at the first failure").containsExactlyInAnyOrder(1, 0, 0);
             assertThat(startPage("admin")).doesNotContain("/mail-queue?state=");
 
             clock.advance(Duration.ofDays(6));
@@ -418,6 +536,15 @@ class SmtpIT {
 
     private int entries(String event) {
         return jdbc.queryForObject("SELECT count(*) FROM audit_entry WHERE event = ?", Integer.class, event);
+    }
+
+    private List<Integer> tries() {
+        return jdbc.queryForList("SELECT tries FROM notification_mail", Integer.class);
+    }
+
+    private String queuePage() {
+        return Answer.of(
+                mvc, 200, get("/mail-queue").header("Accept-Language", "en").with(as.visitor("admin")));
     }
 
     private String state() {
@@ -612,6 +739,7 @@ class SmtpIT {
     private GreenMail started() {
         GreenMail smtp = new GreenMail(new ServerSetup(PORT, "127.0.0.1", ServerSetup.PROTOCOL_SMTP));
         smtp.start();
+        smtp.setUser("hito", "secret");
         server = Optional.of(smtp);
         return smtp;
     }

@@ -13,7 +13,7 @@ public enum FailureReason {
     OAUTH2_REJECTED(Effect.ALL_WAIT),
     SIGN_IN_REQUIRED(Effect.ALL_WAIT),
     QUOTA(Effect.ALL_WAIT),
-    RELAY_DENIED(Effect.ALL_WAIT),
+    RELAY_DENIED(Effect.WAIT),
     SENDER_REJECTED(Effect.ALL_WAIT),
     SERVER_BUSY(Effect.ALL_WAIT),
     DEFERRED(Effect.RETRY),
@@ -22,8 +22,10 @@ public enum FailureReason {
 
     /** What the queue does after a failure. */
     public enum Effect {
-        /** The server or the sender's account is at fault, so other mail would fail too. The mail waits without a time limit. */
+        /** The server or the sender's account is at fault, so other mail would fail too. The whole queue pauses. */
         ALL_WAIT,
+        /** The server's settings are at fault, but perhaps only for this recipient. This mail waits without a time limit. */
+        WAIT,
         /** This mail is retried for a limited time. Other mail continues. */
         RETRY,
         /** This mail is not retried until an administrator asks for it. */

@@ -53,7 +53,14 @@ final class SmtpErrorClassifier {
         String text = MailErrorText.text(reply);
         if (code < 400) {
             // The connection ended without a reply.
-            return FailureReason.DEFERRED;
+            return command == Command.MAIL_FROM ? FailureReason.SERVER_BUSY : FailureReason.DEFERRED;
+        }
+        if (code == 421) {
+            return FailureReason.SERVER_BUSY;
+        }
+        if (code < 500 && command == Command.RCPT_TO) {
+            // A limit that such a reply names may be the recipient's, so it never pauses the queue.
+            return RELAY.matcher(text).find() ? FailureReason.RELAY_DENIED : FailureReason.DEFERRED;
         }
         if (ONE_MESSAGE.matcher(text).find()) {
             return code < 500 ? FailureReason.DEFERRED : FailureReason.MESSAGE_REJECTED;
@@ -62,13 +69,14 @@ final class SmtpErrorClassifier {
             return FailureReason.QUOTA;
         }
         if (RELAY.matcher(text).find()) {
-            return FailureReason.RELAY_DENIED;
+            // Before a recipient is named, the refusal applies to every mail.
+            return command == Command.MAIL_FROM ? FailureReason.SENDER_REJECTED : FailureReason.RELAY_DENIED;
         }
         if (SIGN_IN.matcher(text).find()) {
             return FailureReason.SIGN_IN_REQUIRED;
         }
         if (code < 500) {
-            return code == 421 || command == Command.MAIL_FROM ? FailureReason.SERVER_BUSY : FailureReason.DEFERRED;
+            return command == Command.MAIL_FROM ? FailureReason.SERVER_BUSY : FailureReason.DEFERRED;
         }
         if (command == Command.MAIL_FROM || SENDER.matcher(text).find()) {
             return FailureReason.SENDER_REJECTED;

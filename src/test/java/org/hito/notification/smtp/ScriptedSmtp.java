@@ -20,6 +20,9 @@ public final class ScriptedSmtp implements AutoCloseable {
     /** Represents the end of the message in {@link #replying}. */
     public static final String END_OF_DATA = ".";
 
+    /** Represents a new connection in {@link #replying}. */
+    public static final String GREETING = "greeting";
+
     /** A reply that closes the connection instead. */
     public static final String HANG_UP = "";
 
@@ -62,6 +65,10 @@ public final class ScriptedSmtp implements AutoCloseable {
         return commands;
     }
 
+    public long signIns() {
+        return commands.stream().filter(it -> it.endsWith(" AUTH")).count();
+    }
+
     public List<String> messages() {
         return messages;
     }
@@ -70,7 +77,7 @@ public final class ScriptedSmtp implements AutoCloseable {
         while (!listener.isClosed()) {
             try (Socket accepted = listener.accept();
                     Socket client = implicitTls ? encrypted(accepted) : accepted) {
-                write(client, "220 scripted");
+                write(client, replies.getOrDefault(GREETING, "220 scripted"));
                 converse(client);
             } catch (IOException e) {
                 commands.add("aborted");

@@ -37,7 +37,9 @@ public final class Senders {
         message.setRecipients(MimeMessage.RecipientType.TO, "ana@test.example");
         message.setText("Hola");
         message.saveChanges();
-        sender.send(message);
+        try (SmtpSender.Connection connection = sender.newConnection()) {
+            connection.send(message);
+        }
     }
 
     static SendFailed assertFails(ApplicationContext context, FailureReason reason) {

@@ -39,6 +39,10 @@ class SmtpErrorClassifierTest {
                     MAIL_FROM | SERVER_BUSY        | 451 4.3.0 try again
                     RCPT_TO   | SERVER_BUSY        | 421 4.3.2 shutting down
                     RCPT_TO   | DEFERRED           | 450 4.2.0 greylisted
+                    RCPT_TO   | DEFERRED           | 450 4.2.1 too many messages for this recipient
+                    RCPT_TO   | RELAY_DENIED       | 454 4.7.1 Relay access denied
+                    MAIL_FROM | SENDER_REJECTED    | 550 5.7.0 Mail relay denied
+                    MAIL_FROM | SERVER_BUSY        | 421 too many messages in this connection
                     RCPT_TO   | DEFERRED           | 452 4.2.2 quota exceeded
                     DATA      | DEFERRED           | 451 4.3.2 later
                     RCPT_TO   | RECIPIENT_REJECTED | 550 5.1.1 <quota@starttls.example> unknown

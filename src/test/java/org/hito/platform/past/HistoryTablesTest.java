@@ -65,6 +65,7 @@ class HistoryTablesTest {
             "notification_mail",
             "notification_notice",
             "notification_outbox",
+            "notification_pause",
             "organisation_alike",
             "organisation_uncompared",
             "past_begin",
