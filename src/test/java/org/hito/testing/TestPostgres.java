@@ -148,7 +148,7 @@ public final class TestPostgres {
         }
     }
 
-    static void migrate(Database database) {
+    public static void migrate(Database database) {
         Flyway.configure()
                 .dataSource(database.url(), database.owner(), database.ownerPassword())
                 .javaMigrations(new EngineTables(), new MomentsInUtc(List.of(ZoneOffset.UTC)))

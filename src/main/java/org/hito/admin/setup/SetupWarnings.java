@@ -36,6 +36,7 @@ public class SetupWarnings implements PendingActions {
     private final MessageSource messages;
     private final RegionProblems models;
     private final MessageHold hold;
+    private final ProxySetupCheck proxyCheck;
 
     SetupWarnings(
             UnknownSettings unknown,
@@ -46,7 +47,8 @@ public class SetupWarnings implements PendingActions {
             MessageFormatter messageFormatter,
             MessageSource messages,
             RegionProblems models,
-            MessageHold hold) {
+            MessageHold hold,
+            ProxySetupCheck proxyCheck) {
         this.unknown = unknown;
         this.safety = safety;
         this.copies = copies;
@@ -56,6 +58,7 @@ public class SetupWarnings implements PendingActions {
         this.messages = messages;
         this.models = models;
         this.hold = hold;
+        this.proxyCheck = proxyCheck;
     }
 
     /**
@@ -105,6 +108,7 @@ public class SetupWarnings implements PendingActions {
         unknown.all()
                 .forEach(it ->
                         all.add(new Warning("unknown-setting", Map.of("setting", it.name(), "nearest", it.nearest()))));
+        proxyCheck.warning().ifPresent(all::add);
         all.addAll(safety.warnings());
         for (CheckpointCopies.Failure it : copies.failures()) {
             all.add(new Warning("checkpoint-copy-failed", Map.of("target", it.target(), "reason", it.reason())));

@@ -66,6 +66,22 @@ class SetupWarningsIT {
         assertThat(kinds()).containsExactly("unknown-setting", "no-backup", "no-checkpoint-copy");
     }
 
+    /** MockMvc trusts no proxy, because it runs without Tomcat. */
+    @Test
+    void anAdministratorBehindAnUntrustedProxyIsToldWhatToSet() {
+        assertThat(Answer.of(
+                        mvc, 200, get("/").header("X-Forwarded-Proto", "https").with(as.visitor("admin"))))
+                .contains("Hito no confía en su proxy");
+        assertThat(Answer.of(
+                        mvc,
+                        200,
+                        get("/api/setup-warnings")
+                                .header("X-Forwarded-Proto", "https")
+                                .with(as.person("admin"))))
+                .contains("untrusted-proxy", "127.0.0.1/32");
+        assertThat(kinds()).contains("no-backup").doesNotContain("untrusted-proxy");
+    }
+
     @Test
     void onlyAdministratorsAndAuditorsCanReadSetupWarnings() {
         assertThat(page("auditor", "/setup-warnings")).contains("hito.backup.foldr");
