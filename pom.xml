@@ -240,7 +240,7 @@
     <dependency>
       <groupId>org.apache.tika</groupId>
       <artifactId>tika-core</artifactId>
-      <version>3.2.3</version>
+      <version>3.3.2</version>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
