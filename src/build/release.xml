@@ -33,6 +33,7 @@
     <!-- These keep their paths, so that the links between them work. -->
     <fileSet>
       <includes>
+        <include>.github/SECURITY.md</include>
         <include>CONTRIBUTING.md</include>
         <include>LICENSE</include>
         <include>README.md</include>

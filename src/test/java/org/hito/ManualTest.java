@@ -161,6 +161,7 @@ class ManualTest {
 
     private static List<Path> markdownFiles() throws IOException {
         List<Path> pages = files(Path.of("src"), ".md");
+        pages.addAll(files(Path.of(".github"), ".md"));
         try (Stream<Path> top = Files.list(Path.of(""))) {
             top.filter(file -> file.toString().endsWith(".md")).forEach(pages::add);
         }
