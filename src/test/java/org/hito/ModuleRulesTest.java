@@ -1,5 +1,7 @@
 package org.hito;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noFields;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -133,10 +135,21 @@ class ModuleRulesTest {
     void typesOfTheEngineStayInTheirPackages() {
         noClasses()
                 .that()
-                .resideOutsideOfPackages("org.hito.workflow..", "..process..")
+                .resideOutsideOfPackages("org.hito.workflow..", "..process..", "org.hito.form..")
                 .should()
                 .dependOnClassesThat()
-                .resideInAPackage("org.camunda.bpm..")
+                .resideInAPackage("org.camunda..")
+                .check(classes);
+    }
+
+    @Test
+    void theFormModuleUsesOnlyTheFeelLibraryOfCamunda() {
+        noClasses()
+                .that()
+                .resideInAPackage("org.hito.form..")
+                .should()
+                .dependOnClassesThat(
+                        resideInAPackage("org.camunda..").and(resideOutsideOfPackage("org.camunda.feel..")))
                 .check(classes);
     }
 
@@ -147,7 +160,7 @@ class ModuleRulesTest {
                 .resideInAPackage("org.hito.form..")
                 .should()
                 .dependOnClassesThat()
-                .resideInAnyPackage("org.springframework.web..", "org.springframework.jdbc..", "org.camunda.bpm..")
+                .resideInAnyPackage("org.springframework.web..", "org.springframework.jdbc..")
                 .check(classes);
     }
 
