@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Checks that every column of the tables that store records is either compared with the audit log, or listed both here
- * and in {@code auditing.md} as an exception. {@link RecordTamperingIT} tests the comparison itself.
+ * and in {@code audit.md} as an exception. {@link RecordTamperingIT} tests the comparison itself.
  */
 public class ComparedColumnsTest {
 
@@ -227,14 +227,14 @@ public class ComparedColumnsTest {
 
     @Test
     void the_manual_names_each_exception() throws IOException {
-        String manual = Files.readString(Path.of("src/docs/using/auditing.md"));
+        String manual = Files.readString(Path.of("src/docs/reference/audit.md"));
         String exceptions =
                 manual.substring(manual.indexOf("| not compared |"), manual.indexOf("### Data from earlier versions"));
 
         assertThat(Stream.concat(lines(LEFT_OUT), lines(OTHER_TABLES)).map(it -> it[it.length - 1]))
                 .isNotEmpty()
                 .filteredOn(it -> !exceptions.contains(it))
-                .as("exceptions that auditing.md does not name")
+                .as("exceptions that audit.md does not name")
                 .isEmpty();
     }
 
