@@ -47,6 +47,7 @@ public class LoggedEvents {
     /**
      * @param history the name of its initiative or council
      * @param username of the person who acted or set the process off; null for a timer and for a vote
+     * @param byVote whether a council decided it
      * @param kind only for {@link Selection#CHANGES}
      */
     public record LoggedEvent(
@@ -54,14 +55,23 @@ public class LoggedEvents {
             String history,
             @Nullable String person,
             @Nullable String username,
+            boolean byVote,
             ChangeKind kind) {
+
         public HistoryEntry entry() {
             return described.entry();
         }
     }
 
     /** An entry before its values are loaded. */
-    public record Found(String stream, long seq, @Nullable String person, @Nullable String username, ChangeKind kind) {
+    public record Found(
+            String stream,
+            long seq,
+            @Nullable String person,
+            @Nullable String username,
+            boolean byVote,
+            ChangeKind kind) {
+
         EntryRef ref() {
             return new EntryRef(stream, seq);
         }
@@ -70,13 +80,14 @@ public class LoggedEvents {
     private static final String SELECT =
             """
         SELECT md5(e.stream || '/' || e.seq)::uuid AS id, e.stream, e.seq, e.at, v.data, i.name AS initiative,
-               p.display_name AS person, p.username,
+               p.display_name AS person, p.username, by_vote,
                CASE WHEN e.event ~ '(corrected|amended)$' OR v.data LIKE '%"replacedBy":"%' THEN 'CORRECTION'
                     WHEN e.event LIKE '%annulled' THEN 'ANNULMENT' ELSE 'OTHER' END AS kind
         FROM audit_entry e LEFT JOIN audit_value v USING (stream, seq)
-        LEFT JOIN initiative_view i ON 'initiative:' || i.id = e.stream
+        CROSS JOIN LATERAL (SELECT e.event LIKE '%-by-body' AS by_vote) decided
+              LEFT JOIN initiative_view i ON 'initiative:' || i.id = e.stream
         LEFT JOIN person_view p ON p.id::text = coalesce(e.actor::text,
-            CASE WHEN e.event NOT LIKE '%-by-body' THEN audit_readable(v.data) ->> 'causedBy' END)
+            CASE WHEN NOT by_vote THEN audit_readable(v.data) ->> 'causedBy' END)
         WHERE
         """;
 
@@ -117,7 +128,12 @@ public class LoggedEvents {
                 .mapToObj(index -> {
                     Found it = page.get(index);
                     return new LoggedEvent(
-                            described.get(index), labels.getOrDefault(it.stream, ""), it.person, it.username, it.kind);
+                            described.get(index),
+                            labels.getOrDefault(it.stream, ""),
+                            it.person,
+                            it.username,
+                            it.byVote,
+                            it.kind);
                 })
                 .toList();
     }

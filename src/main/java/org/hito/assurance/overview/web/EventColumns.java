@@ -26,7 +26,6 @@ final class EventColumns {
 
     private static Object who(LoggedEvent event) {
         return Objects.requireNonNullElse(
-                event.person(),
-                ListExport.text(event.entry().event().endsWith("-by-body") ? "waivers.council" : "audit.process"));
+                event.person(), ListExport.text(event.byVote() ? "waivers.council" : "audit.process"));
     }
 }
