@@ -38,7 +38,9 @@ public class Annulments {
     /** The audit field with the title of a record whose row is deleted. */
     public static final String TITLE = "recordTitle";
 
-    private static final String RECORD = "annulled";
+    /** The audit field with the id of the annulled record. */
+    public static final String RECORD = "annulled";
+
     private static final Rows<Annulment> ROW = Rows.of(Annulment.class);
 
     private final JdbcClient jdbc;

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param later fields that earlier releases did not log; they are compared only if an entry has them
  * @param entered whether every release wrote an entry for each row
  * @param repeated whether another comparison covers the same values, so that only proofs need this one
+ * @param listedBy see {@link #listedBy(String)}; null for most kinds
  */
 public record Comparison(
         String name,
@@ -36,7 +37,8 @@ public record Comparison(
         Set<String> later,
         boolean entered,
         boolean repeated,
-        Amended amended) {
+        Amended amended,
+        @Nullable String listedBy) {
 
     /**
      * The corrections and annulments that apply to the earlier entries.
@@ -82,7 +84,7 @@ public record Comparison(
             Match match,
             Rows rows,
             Reading reading) {
-        this(name, events, ids, fields, match, rows, reading, Set.of(), false, false, Amended.NEVER);
+        this(name, events, ids, fields, match, rows, reading, Set.of(), false, false, Amended.NEVER, null);
     }
 
     /** Marks fields that entries have had only since a later release. */
@@ -90,17 +92,29 @@ public record Comparison(
         Set<String> all = new HashSet<>(later);
         all.addAll(List.of(fields));
         return new Comparison(
-                name, events, ids, this.fields, match, rows, reading, Set.copyOf(all), entered, repeated, amended);
+                name,
+                events,
+                ids,
+                this.fields,
+                match,
+                rows,
+                reading,
+                Set.copyOf(all),
+                entered,
+                repeated,
+                amended,
+                listedBy);
     }
 
     /** Reports a row without any entry, even if all its fields are marked with {@link #since}. */
     public Comparison alwaysEntered() {
-        return new Comparison(name, events, ids, fields, match, rows, reading, later, true, repeated, amended);
+        return new Comparison(
+                name, events, ids, fields, match, rows, reading, later, true, repeated, amended, listedBy);
     }
 
     /** Uses this comparison for proofs only. */
     public Comparison repeating() {
-        return new Comparison(name, events, ids, fields, match, rows, reading, later, entered, true, amended);
+        return new Comparison(name, events, ids, fields, match, rows, reading, later, entered, true, amended, listedBy);
     }
 
     /** Also reads the corrections and annulments of these types. */
@@ -111,7 +125,30 @@ public record Comparison(
                 Stream.concat(amendments.types().stream(), amended.types().stream())
                         .toList(),
                 amendments.reading());
-        return new Comparison(name, Set.copyOf(all), ids, fields, match, rows, reading, later, entered, repeated, both);
+        return new Comparison(
+                name, Set.copyOf(all), ids, fields, match, rows, reading, later, entered, repeated, both, listedBy);
+    }
+
+    /**
+     * Marks a kind with so many entries that an initiative's sections show only a page of its rows, or their totals.
+     *
+     * @param field the field and the column with the id under which a list shows one row
+     */
+    public Comparison listedBy(String field) {
+        return new Comparison(
+                name, events, ids, fields, match, rows, reading, later, entered, repeated, amended, field);
+    }
+
+    /** Identifies each row as a list does. Its other ids are then compared as values. */
+    Comparison perListedRow() {
+        String id = listedBy;
+        if (id == null) {
+            return this;
+        }
+        List<String> values = Stream.concat(fields.stream(), ids.stream().filter(it -> !it.equals(id)))
+                .toList();
+        return new Comparison(
+                name, events, List.of(id), values, match, rows, reading, later, entered, repeated, amended, id);
     }
 
     /** The page that reports a deleted row, or null if the page was the row's own. */
@@ -186,11 +223,9 @@ public record Comparison(
             return List.of();
         }
 
-        /** The rows that have one of these texts in a column. */
-        default List<Row> having(String column, Set<String> texts) {
-            return all().stream()
-                    .filter(it -> texts.contains(String.valueOf(it.values().get(column))))
-                    .toList();
+        /** The rows that have one of these ids in one of the columns. Empty if the rows cannot be selected that way. */
+        default Optional<List<Row>> withIds(List<String> columns, Set<String> ids) {
+            return Optional.empty();
         }
 
         /** @param named the values that identify a record, by field */

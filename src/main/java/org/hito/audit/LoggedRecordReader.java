@@ -3,6 +3,7 @@ package org.hito.audit;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -145,6 +146,36 @@ final class LoggedRecordReader {
                 },
                 values);
         return all;
+    }
+
+    /** The entries of one stream that the search index finds for these ids, and those not yet indexed. */
+    List<RecordPairs> mentioning(List<Comparison> kinds, AuditStream stream, Set<String> ids) {
+        String[] streams = {stream.name()};
+        String[] events = events(kinds);
+        return read(kinds, ABOUT.formatted(0), events, streams, ids.toArray(String[]::new), events, events, streams);
+    }
+
+    /** The kinds that have more entries in the stream than the limit. It stops counting there. */
+    List<Comparison> longerThan(int limit, List<Comparison> kinds, AuditStream stream) {
+        Map<String, Integer> counts = new HashMap<>();
+        jdbc.query(
+                """
+                SELECT asked.event, (SELECT count(*) FROM (
+                  SELECT 1 FROM audit_entry e WHERE e.stream = ? AND e.event = asked.event LIMIT ?) counted)
+                FROM unnest(?::text[]) AS asked (event)
+                """,
+                row -> {
+                    counts.put(row.getString(1), row.getInt(2));
+                },
+                stream.name(),
+                limit + 1,
+                events(kinds));
+        return kinds.stream()
+                .filter(kind -> kind.events().stream()
+                                .mapToInt(it -> counts.getOrDefault(it, 0))
+                                .sum()
+                        > limit)
+                .toList();
     }
 
     /** Names of all streams. */

@@ -1,5 +1,7 @@
 package org.hito.audit;
 
+import java.time.Clock;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -46,12 +48,17 @@ public class RecordCheck {
     private static final UUID FIRST = new UUID(0, 0);
     private static final UUID LAST = new UUID(-1, -1);
 
+    /** @param at when the comparison of all records began */
+    public record FullCheck(Instant at, boolean foundDifferences) {}
+
     private final Comparison.Source declared;
     private final LoggedRecordReader logged;
     private final RecordAlarms alarms;
+    private final Clock clock;
     private final int readWhole;
     private final TransactionTemplate moment;
     private volatile List<Difference> last = List.of();
+    private volatile @Nullable FullCheck lastFullCheck;
 
     @Autowired
     RecordCheck(
@@ -59,8 +66,9 @@ public class RecordCheck {
             RecordAlarms alarms,
             JdbcTemplate jdbc,
             JsonMapper json,
-            PlatformTransactionManager transactions) {
-        this(declared, alarms, jdbc, json, transactions, READ_WHOLE);
+            PlatformTransactionManager transactions,
+            Clock clock) {
+        this(declared, alarms, jdbc, json, transactions, clock, READ_WHOLE);
     }
 
     RecordCheck(
@@ -69,7 +77,9 @@ public class RecordCheck {
             JdbcTemplate jdbc,
             JsonMapper json,
             PlatformTransactionManager transactions,
+            Clock clock,
             int readWhole) {
+        this.clock = clock;
         this.readWhole = readWhole;
         this.declared = declared;
         this.alarms = alarms;
@@ -86,10 +96,17 @@ public class RecordCheck {
         return last;
     }
 
+    /** Empty if this instance has not compared all records since it started. */
+    public Optional<FullCheck> lastFullCheck() {
+        return Optional.ofNullable(lastFullCheck);
+    }
+
     /** Compares all records, remembers the result and logs its alarms. */
     public List<Difference> compare() {
+        Instant began = clock.instant();
         List<Difference> found = alarms.compareAll(null, this::findAll);
         last = found;
+        lastFullCheck = new FullCheck(began, !found.isEmpty());
         return found;
     }
 
@@ -115,7 +132,12 @@ public class RecordCheck {
 
     /** Compares the records that this page shows, also in an as-of read. Runs one query per kind of record. */
     public List<Difference> on(String page) {
-        List<Comparison> kinds = kinds(it -> it.rows().areOn(page));
+        return on(page, it -> true);
+    }
+
+    /** The same for some of the page's comparisons. */
+    public List<Difference> on(String page, Predicate<Comparison> wanted) {
+        List<Comparison> kinds = kinds(it -> it.rows().areOn(page) && wanted.test(it));
         if (AsOfTime.read() != null) {
             return kinds.isEmpty() ? List.of() : differences(kinds, page);
         }
@@ -215,7 +237,14 @@ public class RecordCheck {
      * @param histories empty for all streams
      */
     public List<Difference> in(Set<AuditStream> histories, Set<String> names) {
-        List<Comparison> selected = kinds(it -> names.contains(it.name()));
+        return in(histories, it -> names.contains(it.name()));
+    }
+
+    public List<Difference> in(Set<AuditStream> histories, Predicate<Comparison> wanted) {
+        List<Comparison> selected = kinds(wanted);
+        if (selected.isEmpty()) {
+            return List.of();
+        }
         return AsOfTime.read() == null
                 ? Objects.requireNonNull(moment.execute(status -> differences(selected, histories)))
                 : differences(selected, histories);
@@ -306,7 +335,7 @@ public class RecordCheck {
         }
     }
 
-    private List<Comparison> kinds(Predicate<Comparison> selected) {
+    List<Comparison> kinds(Predicate<Comparison> selected) {
         return declared.create(it -> !it.repeated() && selected.test(it));
     }
 }

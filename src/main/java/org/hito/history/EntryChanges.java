@@ -7,10 +7,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.hito.audit.History;
 import org.hito.audit.HistoryEntry;
+import org.hito.audit.record.LoggedVersions;
+import org.hito.audit.record.RecordTypes;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -31,110 +32,71 @@ public class EntryChanges {
     static final String REPLACED_BY = "replacedBy";
 
     private static final String ANNULLED = "annulled";
-    private static final String PLEDGE = "contribution";
-    private static final Set<String> PAYMENTS = Set.of(
-            "actor.contribution-received",
-            "actor.contribution-spent",
-            "actor.contribution-refunded",
-            "project.money-spent",
-            "actor.service-paid");
-    private static final Set<String> PAYMENT_IDS = Set.of("receipt", "expense", "payment");
-    private static final Set<String> PLEDGES = Set.of(
-            "actor.contribution-recorded",
-            "actor.contribution-changed",
-            "actor.contribution-corrected",
-            "actor.contribution-rescheduled");
-    private static final Set<String> PAYMENT_VALUES = Set.of(
-            "moved",
-            "day",
-            "spentOn",
-            "concept",
-            "payee",
-            "contractNumber",
-            "invoiceNumber",
-            "budgetLine",
-            "spentFor",
-            "paidAction",
-            "documents");
-    private static final Set<String> PLEDGE_VALUES = Set.of(
-            "name",
-            "amount",
-            "currency",
-            "purpose",
-            "due",
-            "from",
-            "until",
-            "signed",
-            "pledgedOn",
-            "project",
-            "contributionSource",
-            "inKind",
-            "quantity",
-            "unit",
-            "valuation",
-            "documents");
 
     private final History history;
     private final AuditEntryFormatter formatter;
+    private final RecordTypes types;
 
-    EntryChanges(History history, AuditEntryFormatter formatter) {
+    EntryChanges(History history, AuditEntryFormatter formatter, RecordTypes types) {
         this.history = history;
         this.formatter = formatter;
+        this.types = types;
     }
 
     /** Loads the versions for all these entries together. */
     public Function<HistoryEntry, List<ChangedValue>> in(List<HistoryEntry> entries) {
-        List<String> ids =
-                entries.stream().flatMap(EntryChanges::versionIds).distinct().toList();
+        List<LoggedVersions> declared = types.all(LoggedVersions.class);
+        List<String> ids = entries.stream()
+                .flatMap(it -> versionIds(it, declared))
+                .distinct()
+                .toList();
         List<HistoryEntry> versions = ids.isEmpty()
                 ? List.of()
                 : history.mentioning(
                         entries.stream().map(HistoryEntry::stream).distinct().toList(),
-                        Stream.concat(PAYMENTS.stream(), PLEDGES.stream()).toList(),
+                        declared.stream().flatMap(it -> it.events().stream()).toList(),
                         ids);
-        return entry -> formatter.changedLines(withBothValues(entry, versions).orElse(entry)).stream()
+        return entry -> formatter
+                .changedLines(declared.stream()
+                        .flatMap(it -> withBothValues(it, entry, versions).stream())
+                        .findFirst()
+                        .orElse(entry))
+                .stream()
                 .map(it -> new ChangedValue(it.label(), Objects.toString(it.before(), ""), it.after()))
                 .toList();
     }
 
-    private static Stream<String> versionIds(HistoryEntry entry) {
-        Stream<String> keys = data(entry).get(REPLACED_BY) != null
-                ? Stream.of(ANNULLED, REPLACED_BY)
-                : Stream.of(PLEDGE).filter(it -> PLEDGES.contains(entry.event()));
-        return keys.map(entry::text).filter(it -> !it.isEmpty());
+    private static Stream<String> versionIds(HistoryEntry entry, List<LoggedVersions> declared) {
+        return data(entry).get(REPLACED_BY) != null
+                ? Stream.of(ANNULLED, REPLACED_BY).map(entry::text).filter(it -> !it.isEmpty())
+                : declared.stream().filter(LoggedVersions::keepsId).flatMap(it -> it.recordOf(entry).stream());
     }
 
-    private static Optional<HistoryEntry> withBothValues(HistoryEntry entry, List<HistoryEntry> versions) {
-        if (PLEDGES.contains(entry.event())) {
-            return versions.stream()
-                    .filter(it -> PLEDGES.contains(it.event())
-                            && it.seq() < entry.seq()
-                            && it.text(PLEDGE).equals(entry.text(PLEDGE)))
+    private static Optional<HistoryEntry> withBothValues(
+            LoggedVersions type, HistoryEntry entry, List<HistoryEntry> versions) {
+        if (type.keepsId()) {
+            return type.recordOf(entry).stream()
+                    .flatMap(id -> versionsOf(type, id, versions))
+                    .filter(it -> it.seq() < entry.seq())
                     .reduce((earlier, later) -> later)
-                    .map(it -> compared(it, entry, PLEDGE_VALUES::contains));
+                    .map(it -> compared(it, entry, type.values()));
         }
         // Early releases logged a payment without its id. The annulment repeats its amount and concept.
-        HistoryEntry before = payment(entry.text(ANNULLED), versions).orElse(entry);
-        // Beside "moved", the amount is that of the pledge.
-        return payment(entry.text(REPLACED_BY), versions)
-                .map(after -> compared(
-                        before,
-                        after,
-                        key -> PAYMENT_VALUES.contains(key)
-                                || (key.equals("amount") && after.text("moved").isEmpty())));
+        HistoryEntry before =
+                versionsOf(type, entry.text(ANNULLED), versions).findFirst().orElse(entry);
+        return versionsOf(type, entry.text(REPLACED_BY), versions)
+                .findFirst()
+                .map(after -> compared(before, after, type.values()));
     }
 
-    private static Optional<HistoryEntry> payment(String id, List<HistoryEntry> versions) {
+    private static Stream<HistoryEntry> versionsOf(LoggedVersions type, String id, List<HistoryEntry> versions) {
         return versions.stream()
-                .filter(it -> !id.isEmpty()
-                        && PAYMENTS.contains(it.event())
-                        && PAYMENT_IDS.stream().map(it::text).anyMatch(id::equals))
-                .findFirst();
+                .filter(it -> type.recordOf(it).filter(id::equals).isPresent());
     }
 
-    private static HistoryEntry compared(HistoryEntry before, HistoryEntry after, Predicate<String> keys) {
+    private static HistoryEntry compared(HistoryEntry before, HistoryEntry after, Set<String> keys) {
         Map<String, @Nullable Object> now = new HashMap<>(data(after));
-        now.keySet().removeIf(it -> !keys.test(it) || !data(before).containsKey(it));
+        now.keySet().removeIf(it -> !keys.contains(it) || !data(before).containsKey(it));
         return after.with(Map.of("before", data(before), "after", now));
     }
 

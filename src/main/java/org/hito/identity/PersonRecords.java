@@ -319,9 +319,10 @@ class PersonRecords implements RecordDeclaration, AuditBackfill {
         return named.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new DisplayedRecords(
-                        AuditStream.SYSTEM,
-                        Set.of(PERSON),
-                        it -> named.contains(it.ids().getOrDefault(PERSON, ""))));
+                                AuditStream.SYSTEM,
+                                Set.of(PERSON),
+                                it -> named.contains(it.ids().getOrDefault(PERSON, "")))
+                        .limitedTo(it -> true, named));
     }
 
     /** Builds the entries for roles that were granted before grants were logged. */

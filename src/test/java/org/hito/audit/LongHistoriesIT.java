@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Clock;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -57,7 +58,7 @@ class LongHistoriesIT {
     @BeforeEach
     void everyHistoryIsLong() {
         words.indexNewEntries();
-        narrow = new RecordCheck(records, alarms, jdbc, json, transactions, 0);
+        narrow = new RecordCheck(records, alarms, jdbc, json, transactions, Clock.systemUTC(), 0);
         firm = jdbc.queryForObject(
                 """
                 SELECT o.id FROM organisation o WHERE o.merged_into IS NULL AND (SELECT count(*) FROM audit_word w
@@ -69,7 +70,8 @@ class LongHistoriesIT {
 
     @Test
     void partialAndFullReadsFindTheSameDifferencesForEveryRecordKind() {
-        RecordCheck whole = new RecordCheck(records, alarms, jdbc, json, transactions, Integer.MAX_VALUE);
+        RecordCheck whole =
+                new RecordCheck(records, alarms, jdbc, json, transactions, Clock.systemUTC(), Integer.MAX_VALUE);
         List<String> pages = records.create(it -> true).stream()
                 .flatMap(kind -> kind.rows().all().stream()
                         .map(Row::path)

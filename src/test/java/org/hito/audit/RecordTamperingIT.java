@@ -339,7 +339,7 @@ class RecordTamperingIT {
         });
         assertThat(told.values()).containsExactlyInAnyOrder(true, true, true, false);
         assertThat(told.keySet()).as("as it stands again").isNotEmpty().allSatisfy(page -> assertThat(
-                        summaries.on(page))
+                        summaries.on(page).differences())
                 .isEmpty());
     }
 

@@ -6,9 +6,12 @@ import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -46,7 +49,7 @@ public class AuditedRows {
     private final JsonMapper json;
 
     /** Cached by query, because the comparisons are created anew for each check. */
-    private final Map<String, Boolean> withInitiatives = new ConcurrentHashMap<>();
+    private final Map<String, Map<String, String>> columnTypes = new ConcurrentHashMap<>();
 
     AuditedRows(JdbcClient jdbc, JsonMapper json) {
         this.jdbc = jdbc;
@@ -64,7 +67,7 @@ public class AuditedRows {
     }
 
     /** @param derive adds values that SQL cannot compute to those of the row */
-    public Rows of(String page, String thing, String query, Consumer<Map<String, @Nullable Object>> derive) {
+    public QueriedRows of(String page, String thing, String query, Consumer<Map<String, @Nullable Object>> derive) {
         return new Queried(page, thing, query, derive);
     }
 
@@ -111,7 +114,14 @@ public class AuditedRows {
         }
     }
 
-    private class Queried implements Rows {
+    /** Rows that come from one query, and can be selected by its columns. */
+    public interface QueriedRows extends Rows {
+
+        /** The rows that have one of these texts in a column. */
+        List<Row> having(String column, Set<String> texts);
+    }
+
+    private class Queried implements QueriedRows {
 
         private final PagePath page;
         private final String thing;
@@ -150,9 +160,9 @@ public class AuditedRows {
             UUID[] initiatives =
                     histories.stream().flatMap(it -> it.initiative().stream()).toArray(UUID[]::new);
             if (initiatives.length < histories.size()) {
-                return Rows.super.of(histories);
+                return QueriedRows.super.of(histories);
             }
-            if (!hasInitiativesCached()) {
+            if (!hasInitiatives()) {
                 return List.of();
             }
             IdConditions.Operand operand = IdConditions.anyOf(initiatives);
@@ -168,7 +178,7 @@ public class AuditedRows {
         /** The ids are inlined, because a generic plan would expect only a few rows between them. */
         @Override
         public List<Row> of(Share share) {
-            if (!hasInitiativesCached()) {
+            if (!hasInitiatives()) {
                 return share.initiatives() ? List.of() : all();
             }
             return share.initiatives()
@@ -178,25 +188,45 @@ public class AuditedRows {
                     : read(jdbc.sql(query + " WHERE it.initiative IS NULL"));
         }
 
-        private boolean hasInitiativesCached() {
-            Boolean known = withInitiatives.get(query);
+        @Override
+        public Optional<List<Row>> withIds(List<String> columns, Set<String> ids) {
+            List<String> conditions = columns.stream()
+                    .filter(it -> "uuid".equals(columnTypes().get(it)))
+                    .map("it.\"%s\" = ANY (?)"::formatted)
+                    .toList();
+            if (conditions.isEmpty()) {
+                return Optional.empty();
+            }
+            UUID[] values = ids.stream().map(UUID::fromString).toArray(UUID[]::new);
+            return Optional.of(
+                    ids.isEmpty()
+                            ? List.of()
+                            : read(jdbc.sql(query + " WHERE " + String.join(" OR ", conditions))
+                                    .params(Collections.nCopies(conditions.size(), values))));
+        }
+
+        private boolean hasInitiatives() {
+            return columnTypes().containsKey(INITIATIVE);
+        }
+
+        private Map<String, String> columnTypes() {
+            Map<String, String> known = columnTypes.get(query);
             if (known == null) {
-                known = hasInitiatives();
-                withInitiatives.put(query, known);
+                known = readColumnTypes();
+                columnTypes.put(query, known);
             }
             return known;
         }
 
-        private boolean hasInitiatives() {
-            return Boolean.TRUE.equals(jdbc.sql(query + " LIMIT 0").query((ResultSet none) -> {
+        private Map<String, String> readColumnTypes() {
+            return jdbc.sql(query + " LIMIT 0").query((ResultSet none) -> {
                 ResultSetMetaData columns = none.getMetaData();
+                Map<String, String> types = new HashMap<>();
                 for (int i = 1; i <= columns.getColumnCount(); i++) {
-                    if (columns.getColumnLabel(i).equals(INITIATIVE)) {
-                        return true;
-                    }
+                    types.put(columns.getColumnLabel(i), columns.getColumnTypeName(i));
                 }
-                return false;
-            }));
+                return types;
+            });
         }
 
         @Override

@@ -4,6 +4,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.hito.audit.AuditStream;
+import org.hito.audit.Comparison;
 import org.hito.audit.Difference;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.function.SingletonSupplier;
@@ -17,13 +18,18 @@ import org.springframework.util.function.SingletonSupplier;
  * @param compared whether the records are compared when an auditor opens the page; otherwise the last full comparison is
  *     used
  * @param listed ids of records that are compared one by one instead, or null
+ * @param subset what is enough to compare in a long stream, or null
  */
 public record DisplayedRecords(
         Set<AuditStream> histories,
         Set<String> kinds,
         Predicate<Difference> shown,
         boolean compared,
-        @Nullable Supplier<Set<String>> listed) {
+        @Nullable Supplier<Set<String>> listed,
+        @Nullable Subset subset) {
+
+    /** Of these comparisons, the page shows only the records that have one of the ids among their own. */
+    public record Subset(Predicate<Comparison> comparisons, Set<String> ids) {}
 
     /** Records that the page lists by id. The ids are loaded at most once. */
     public static DisplayedRecords listing(Set<AuditStream> histories, String kind, Supplier<Set<String>> ids) {
@@ -33,12 +39,13 @@ public record DisplayedRecords(
                 Set.of(kind),
                 it -> it.ids().values().stream().anyMatch(once.obtain()::contains),
                 false,
-                once::obtain);
+                once::obtain,
+                null);
     }
 
     public DisplayedRecords(
             Set<AuditStream> histories, Set<String> kinds, Predicate<Difference> shown, boolean compared) {
-        this(histories, kinds, shown, compared, null);
+        this(histories, kinds, shown, compared, null, null);
     }
 
     public DisplayedRecords(AuditStream history, Set<String> kinds) {
@@ -47,6 +54,10 @@ public record DisplayedRecords(
 
     public DisplayedRecords(AuditStream history, Set<String> kinds, Predicate<Difference> shown) {
         this(Set.of(history), kinds, shown, true);
+    }
+
+    public DisplayedRecords limitedTo(Predicate<Comparison> comparisons, Set<String> ids) {
+        return new DisplayedRecords(histories, kinds, shown, compared, listed, new Subset(comparisons, ids));
     }
 
     boolean covers(Difference it) {

@@ -17,6 +17,7 @@ import org.hito.audit.Difference;
 import org.hito.audit.record.Aspect.InitiativeSection;
 import org.hito.audit.record.Aspect.OtherPages;
 import org.hito.audit.record.PageContent.Mode;
+import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -123,9 +124,14 @@ class RecordsOnPages {
         Predicate<Difference> isShown = it -> it.path() != null && shown.contains(it.path())
                 || it.ids().containsValue(id.toString())
                 || it.ids().values().stream().anyMatch(shown::contains);
+        Set<String> ids = Stream.concat(Stream.of(id.toString()), shown.stream().map(String::valueOf))
+                .map(it -> it.substring(it.lastIndexOf('/') + 1))
+                .filter(it -> Ids.find(it).isPresent())
+                .collect(Collectors.toSet());
         return streams.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new DisplayedRecords(streams, content.kinds, isShown, true));
+                : Optional.of(new DisplayedRecords(streams, content.kinds, isShown, true)
+                        .limitedTo(it -> it.listedBy() != null, ids));
     }
 
     private DisplayedRecords known(Combined content, UUID id) {

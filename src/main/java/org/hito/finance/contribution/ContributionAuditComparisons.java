@@ -33,10 +33,11 @@ final class ContributionAuditComparisons {
                         ContributionAuditWriter.WRITE_OFF_ANNULLED,
                         "contribution AS page FROM contribution_change"),
                 annulled(
-                        rows,
-                        LedgerEntry.TYPE,
-                        ContributionAuditWriter.MOVEMENT_ANNULLED,
-                        "contribution AS page FROM contribution_movement"));
+                                rows,
+                                LedgerEntry.TYPE,
+                                ContributionAuditWriter.MOVEMENT_ANNULLED,
+                                "contribution AS page FROM contribution_movement")
+                        .listedBy(Annulments.RECORD));
     }
 
     private static Comparison annulled(AuditedRows rows, String type, String event, String pageAndTable) {

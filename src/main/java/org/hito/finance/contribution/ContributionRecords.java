@@ -15,6 +15,7 @@ import org.hito.annulment.Annulments;
 import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Rows;
 import org.hito.audit.record.AuditedRows;
+import org.hito.audit.record.LoggedVersions;
 import org.hito.audit.record.MergedOrganisationIds;
 import org.hito.audit.record.PageContent;
 import org.hito.audit.record.PageFiles;
@@ -62,6 +63,40 @@ class ContributionRecords implements RecordDeclaration {
 
     /** The comparisons behind the ledger and its totals. */
     private static final String[] LEDGER = {ID, RECEIPT, EXPENSE, "spending", Annulments.COMPARISON};
+
+    private static final LoggedVersions PLEDGE_VERSIONS = LoggedVersions.ofSameRecord(
+            TERMS,
+            ID,
+            "name",
+            "amount",
+            "currency",
+            "purpose",
+            "due",
+            "from",
+            "until",
+            "signed",
+            "pledgedOn",
+            "project",
+            "contributionSource",
+            "inKind",
+            "quantity",
+            "unit",
+            "valuation",
+            "documents");
+
+    private static final LoggedVersions MOVEMENT_VERSIONS = LoggedVersions.ofReplacedRecord(
+            Set.of("actor.contribution-received", "actor.contribution-spent", ContributionAuditWriter.REFUNDED),
+            Set.of(RECEIPT, EXPENSE),
+            "moved",
+            "day",
+            "concept",
+            "payee",
+            "contractNumber",
+            "invoiceNumber",
+            "budgetLine",
+            "spentFor",
+            ExpenseActions.AUDITED,
+            "documents");
 
     private final AuditedRows rows;
     private final JdbcClient jdbc;
@@ -121,6 +156,8 @@ class ContributionRecords implements RecordDeclaration {
                                 ContributionAuditWriter.WRITE_OFF_ANNULLED,
                                 ContributionAuditWriter.MOVEMENT_ANNULLED)
                         .with(contributionEvents())
+                        .with(PLEDGE_VERSIONS)
+                        .with(MOVEMENT_VERSIONS)
                         .retainedAs(MONEY)
                         .ownedBy("initiative")
                         .referencesOrganisation("organisation")
@@ -275,7 +312,8 @@ class ContributionRecords implements RecordDeclaration {
                                         FROM contribution c
                                         """
                                                 .formatted(Annulments.notAnnulled(LedgerEntry.TYPE, "m.id"))))
-                        .since("received", "project"),
+                        .since("received", "project")
+                        .listedBy(ID),
                 new Comparison(
                                 ID,
                                 TERMS,
@@ -328,7 +366,8 @@ class ContributionRecords implements RecordDeclaration {
                                 List.of("moved", "day", "concept", "payee", "documents", RECORDED, AUTHOR),
                                 EACH,
                                 movements(Movement.Kind.RECEIVED))
-                        .since("documents", RECORDED),
+                        .since("documents", RECORDED)
+                        .listedBy(RECEIPT),
                 new Comparison(
                                 EXPENSE,
                                 Set.of("actor.contribution-spent"),
@@ -354,22 +393,24 @@ class ContributionRecords implements RecordDeclaration {
                                 "contractNumber",
                                 "invoiceNumber",
                                 "budgetLine",
-                                ExpenseActions.AUDITED),
+                                ExpenseActions.AUDITED)
+                        .listedBy(EXPENSE),
                 new Comparison(
-                        RECEIPT,
-                        Set.of(ContributionAuditWriter.REFUNDED),
-                        List.of(ID),
-                        List.of(
-                                "moved",
-                                "day",
-                                "concept",
-                                "payee",
-                                "documents",
-                                RECORDED,
-                                AUTHOR,
-                                ContributionAuditWriter.TRANSFER),
-                        EACH,
-                        movements(Movement.Kind.RECEIVED, Refunds.FORM)));
+                                RECEIPT,
+                                Set.of(ContributionAuditWriter.REFUNDED),
+                                List.of(ID),
+                                List.of(
+                                        "moved",
+                                        "day",
+                                        "concept",
+                                        "payee",
+                                        "documents",
+                                        RECORDED,
+                                        AUTHOR,
+                                        ContributionAuditWriter.TRANSFER),
+                                EACH,
+                                movements(Movement.Kind.RECEIVED, Refunds.FORM))
+                        .listedBy(RECEIPT));
     }
 
     /** Excludes receipts declared in the pledge's own form, which have no audit entry. */
@@ -382,7 +423,8 @@ class ContributionRecords implements RecordDeclaration {
                 """
                 SELECT m.contribution, c.initiative, m.amount AS moved, m.day, m.concept, m.payee, m.recorded_at AS "recordedAt", m.recorded_by AS actor,
                   m.contract_number AS "contractNumber", m.invoice_number AS "invoiceNumber", m.budget_line AS "budgetLine",
-                  to_jsonb(m.evidence)::text AS "documents:json", m.action AS "paidAction", m.transfer_receipt AS "transferReceipt"
+                  to_jsonb(m.evidence)::text AS "documents:json", m.action AS "paidAction", m.transfer_receipt AS "transferReceipt",
+                  m.id AS receipt, m.id AS expense
                 FROM contribution_movement m JOIN contribution c ON c.id = m.contribution
                 WHERE m.kind = '%s' AND m.told_by = '%s' AND NOT m.undone ORDER BY m.recorded_at, m.id
                 """

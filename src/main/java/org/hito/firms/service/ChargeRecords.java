@@ -23,6 +23,7 @@ import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.DisplayedRecords;
 import org.hito.audit.record.EntryLinks;
 import org.hito.audit.record.LiveTable;
+import org.hito.audit.record.LoggedVersions;
 import org.hito.audit.record.MergedOrganisationIds;
 import org.hito.audit.record.PageContent;
 import org.hito.audit.record.PageFiles;
@@ -142,6 +143,8 @@ class ChargeRecords implements RecordDeclaration {
                                 "actor.payment-promised",
                                 "actor.payment-annulled",
                                 "actor.service-paid")
+                        .with(LoggedVersions.ofReplacedRecord(
+                                Set.of("actor.service-paid"), Set.of(PAYMENT), "amount", "day", "documents"))
                         .with(PublishedEvents.of("payment", "/charges/{delivery}", DELIVERY, PAYMENT)
                                 .on("recorded", "actor.service-paid")
                                 .on("annulled", "actor.payment-annulled")

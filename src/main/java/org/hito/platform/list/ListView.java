@@ -77,7 +77,7 @@ public record ListView<T>(
 
     public record Action(String label, String path, boolean post) {}
 
-    public record Empty(@Nullable String icon, String titleKey, @Nullable String textKey) {}
+    public record Empty(@Nullable String icon, String titleKey, @Nullable String textKey, boolean keepsFilters) {}
 
     /** Whether the list has no rows at all, as opposed to none that match. */
     public boolean isBlank() {

@@ -84,6 +84,7 @@ public class Lists {
         List<ListView.Row<T>> rows = page.items().stream()
                 .map(it -> table.row(it, recordPages, !actions.isEmpty()))
                 .toList();
+        VisibleRows.add(list, rows);
         return new ListView<>(
                 "list-" + list.name,
                 format.message(list.caption),

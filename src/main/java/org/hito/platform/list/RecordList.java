@@ -32,7 +32,7 @@ public final class RecordList<T> {
 
     String prefix = "";
     String caption;
-    ListView.Empty empty = new ListView.Empty(null, "list.none", null);
+    ListView.Empty empty = new ListView.Empty(null, "list.none", null, false);
     Predicate<T> selectable = row -> true;
     Predicate<T> exportedRows = row -> true;
     Function<T, @Nullable String> editPath = row -> null;
@@ -177,13 +177,19 @@ public final class RecordList<T> {
 
     /** What the page shows if the list has no rows at all. */
     public RecordList<T> empty(String icon, String titleKey, String textKey) {
-        empty = new ListView.Empty(icon, titleKey, textKey);
+        empty = new ListView.Empty(icon, titleKey, textKey, false);
         return this;
     }
 
     /** A single line instead, for a list that is only a part of its page. */
     public RecordList<T> empty(String key) {
-        empty = new ListView.Empty(null, key, null);
+        empty = new ListView.Empty(null, key, null, false);
+        return this;
+    }
+
+    /** A single line and the filters, for a list that has no rows until the user searches. */
+    public RecordList<T> emptyUntilFiltered(String key) {
+        empty = new ListView.Empty(null, key, null, true);
         return this;
     }
 

@@ -23,6 +23,7 @@ import org.hito.audit.Comparison.Reading;
 import org.hito.audit.Comparison.Rows;
 import org.hito.audit.ErasureTerms;
 import org.hito.audit.record.AuditedRows;
+import org.hito.audit.record.LoggedVersions;
 import org.hito.audit.record.PageContent;
 import org.hito.audit.record.PageFiles;
 import org.hito.audit.record.PublishedEvents;
@@ -49,6 +50,21 @@ class ProjectRecords implements RecordDeclaration {
     private static final String SHEET = "dossier";
     private static final String BODY = "body";
     private static final String NUMBER = "number";
+    private static final String EXPENSE = "expense";
+
+    private static final LoggedVersions EXPENSE_VERSIONS = LoggedVersions.ofReplacedRecord(
+            Set.of("project.money-spent"),
+            Set.of(EXPENSE),
+            "amount",
+            "spentOn",
+            "concept",
+            "payee",
+            "contractNumber",
+            "invoiceNumber",
+            "budgetLine",
+            "spentFor",
+            ExpenseActions.AUDITED,
+            "documents");
 
     /** The hash of the sheet's content, followed by the stored hash if the two differ. */
     private static final String FINGERPRINT =
@@ -177,6 +193,7 @@ class ProjectRecords implements RecordDeclaration {
                                         "/projects/{id}",
                                         PROJECT,
                                         "SELECT id, project AS page FROM project_spending WHERE contribution IS NULL")
+                                .listedBy(Annulments.RECORD)
                                 .amendedBy(ProjectAuditWriter.REMOVALS)))
                         .searchable(Searchable.of(
                                         "expense",
@@ -197,6 +214,7 @@ class ProjectRecords implements RecordDeclaration {
                         .readableBy(TEAM)
                         .events("project.expense-annulled", "project.money-spent", "project.spending-refused")
                         .with(expenseEvents())
+                        .with(EXPENSE_VERSIONS)
                         .retainedAs(MONEY)
                         .files(
                                 PageFiles.places(
@@ -540,7 +558,8 @@ class ProjectRecords implements RecordDeclaration {
                                 "contractNumber",
                                 "invoiceNumber",
                                 "budgetLine",
-                                ExpenseActions.AUDITED),
+                                ExpenseActions.AUDITED)
+                        .listedBy(EXPENSE),
                 new Comparison(
                                 SPENDING,
                                 Set.of("actor.contribution-spent"),
@@ -569,7 +588,8 @@ class ProjectRecords implements RecordDeclaration {
                                 "contractNumber",
                                 "invoiceNumber",
                                 "budgetLine",
-                                ExpenseActions.AUDITED));
+                                ExpenseActions.AUDITED)
+                        .listedBy(EXPENSE));
     }
 
     private Rows sheets(String columns, String which) {
@@ -580,7 +600,7 @@ class ProjectRecords implements RecordDeclaration {
     /** The two kinds of audit entry use different field names for the same values. */
     private Rows spendings(String expenses, String columns) {
         return of(
-                "SELECT s.project, s.contribution, s.payee, s.concept, s.evidence AS \"documents:json\", p.initiative,"
+                "SELECT s.id AS expense, s.project, s.contribution, s.payee, s.concept, s.evidence AS \"documents:json\", p.initiative,"
                         + " s.contract_number AS \"contractNumber\", s.invoice_number AS \"invoiceNumber\", s.budget_line AS \"budgetLine\","
                         + " s.action AS \"paidAction\", s.purpose AS \"spentFor\", s.recorded_at AS \"recordedAt\", s.recorded_by AS actor, "
                         + columns

@@ -150,7 +150,7 @@ class AnswerRecords implements RecordDeclaration {
     /** The stored answers, each linked to the page of its record, or else to the dossier. */
     private final class Answers implements Rows {
 
-        private final Rows found;
+        private final AuditedRows.QueriedRows found;
 
         Answers(String query) {
             this.found = rows.of("/initiatives/{id}/dossier", "initiative", query, AnswerRecords.this::compare);

@@ -1,6 +1,7 @@
 package org.hito.assurance.integrity.web;
 
 import jakarta.servlet.http.HttpServletResponse;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -10,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hito.audit.Difference;
 import org.hito.audit.History.EntryRef;
 import org.hito.audit.RecordAlarm;
@@ -22,6 +25,7 @@ import org.hito.history.DifferenceFormatter.Line;
 import org.hito.history.InitiativeHistory.DescribedEntry;
 import org.hito.identity.People;
 import org.hito.identity.Role;
+import org.hito.platform.RequestCache;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.web.context.request.RequestContextHolder;
@@ -73,24 +77,50 @@ public class AuditDifferences {
      * The differences between a page's records and the audit log.
      *
      * @param lines both values, for auditors; others learn only that differences exist
+     * @param partial set if only the visible rows were compared
      */
-    public record PageDifferences(boolean any, List<Line> lines) {}
+    public record PageDifferences(boolean any, List<Line> lines, @Nullable PartialNote partial) {}
+
+    /**
+     * What a long list says about the last full check.
+     *
+     * @param result the end of the message key
+     */
+    public record PartialNote(String result, @Nullable Instant at) {
+
+        static PartialNote of(RecordCheck.@Nullable FullCheck last, boolean differencesKnown) {
+            if (last == null) {
+                return new PartialNote("never", null);
+            }
+            if (last.foundDifferences()) {
+                return new PartialNote("differences", last.at());
+            }
+            return new PartialNote(differencesKnown ? "outdated" : "clean", last.at());
+        }
+    }
 
     /** For auditors, the page's records are compared when it is opened. Others get the result of the last comparison. */
     public PageDifferences on(String page) {
         if (isRefused() && !isAuditor()) {
-            return new PageDifferences(false, List.of());
+            return new PageDifferences(false, List.of(), null);
         }
         Set<Difference> found = new LinkedHashSet<>();
         boolean audits = isAuditor();
+        boolean partial = false;
         if (audits) {
-            found.addAll(check.on(page));
-            found.addAll(summaries.on(page));
+            DisplayedRecordsCheck.Result compared = summaries.on(page);
+            found.addAll(compared.differences());
+            partial = compared.partial();
         }
         found.addAll(known.on(page));
         return new PageDifferences(
                 !found.isEmpty(),
-                audits && !found.isEmpty() ? differenceFormatter.lines(List.copyOf(found)) : List.of());
+                audits && !found.isEmpty() ? differenceFormatter.lines(List.copyOf(found)) : List.of(),
+                partial
+                        ? PartialNote.of(
+                                check.lastFullCheck().orElse(null),
+                                !found.isEmpty() || !known.all().isEmpty())
+                        : null);
     }
 
     /**
@@ -156,6 +186,15 @@ public class AuditDifferences {
 
     /** Whether a list marks the row that links to this page. */
     public boolean marks(@Nullable String page) {
-        return page != null && known.current().stream().anyMatch(it -> page.equals(it.path()));
+        return page != null
+                && RequestCache.read(new MarkedPages(), this::markedPages).contains(page);
+    }
+
+    private record MarkedPages() {}
+
+    private Set<String> markedPages() {
+        return known.current().stream()
+                .flatMap(it -> Stream.ofNullable(it.path()))
+                .collect(Collectors.toSet());
     }
 }

@@ -1,6 +1,7 @@
 package org.hito.assurance.readers.web;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.hito.assurance.readers.InitiativeReaders;
 import org.hito.assurance.readers.InitiativeReaders.Access;
@@ -8,7 +9,6 @@ import org.hito.initiative.InitiativeChoice;
 import org.hito.initiative.InitiativeChoices;
 import org.hito.platform.list.Column;
 import org.hito.platform.list.Lists;
-import org.hito.platform.list.PageFilter;
 import org.hito.platform.list.RecordList;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
@@ -36,21 +36,22 @@ class ReadersPages {
             @RequestParam(required = false) @Nullable String called,
             Model model) {
         InitiativeChoice choice = choices.seen("", initiative, called);
+        Optional<String> chosen = choice.urlOfSingleMatch("/audit/readers");
+        if (chosen.isPresent()) {
+            return "redirect:" + chosen.get();
+        }
         List<UUID> ids = initiative == null
                 ? choice.options().stream().map(InitiativeChoice.Option::id).toList()
                 : List.of(initiative);
         RecordList<Access> list = lists.of("readers", readers.of(ids));
         columns(list);
-        list.filter(PageFilter.hidden("called"));
-        list.filter(PageFilter.select(
-                        "initiative",
-                        "export.column.initiative",
-                        choice.options().stream()
-                                .map(it -> new PageFilter.Option(it.id().toString(), it.name()))
-                                .toList()))
-                .addTo(model);
-        model.addAttribute("choice", choice);
-        return "assurance/readers";
+        choice.addTo(list);
+        if (choice.many()) {
+            list.emptyUntilFiltered("readers.called");
+        }
+        list.addTo(model);
+        model.addAttribute("lead", "readers.lead");
+        return "fragments/list-page";
     }
 
     private void columns(RecordList<Access> list) {

@@ -14,6 +14,7 @@ import org.hito.initiative.InitiativeFrames;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
+import org.hito.platform.list.VisibleRows;
 import org.hito.platform.past.TodayOnly;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
@@ -54,6 +55,7 @@ class DirectoryPages {
         Initiative initiative = access.visible(Ids.ofInitiative(id));
         PageOf<Listing> found = listings.search(initiative.id(), q, after, PageLimit.DEFAULT);
         model.addAttribute("listings", found);
+        VisibleRows.add(found.items().stream().map(Listing::id));
         model.addAttribute("q", q);
         model.addAttribute("initiative", frames.of(initiative));
         model.addAttribute("mayPublish", commands.permits(AddListing.class, initiative));

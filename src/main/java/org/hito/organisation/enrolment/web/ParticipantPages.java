@@ -19,8 +19,10 @@ import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.RegisteredParticipant;
 import org.hito.platform.Ids;
+import org.hito.platform.list.ListView;
 import org.hito.platform.list.Lists;
 import org.hito.platform.list.PageFilter;
+import org.hito.platform.list.VisibleRows;
 import org.hito.platform.web.ListExport;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -105,9 +107,15 @@ class ParticipantPages {
     private String show(ParticipantList view, List<ParticipantRow> rows, boolean anchorsOnly, Model model) {
         Map<UUID, String> municipalities = register.municipalities(
                 rows.stream().map(ParticipantRow::organisation).toList());
-        view.of(lists, rows.stream().filter(it -> !anchorsOnly || it.anchor()).toList(), municipalities)
+        ListView<ParticipantRow> list = view.of(
+                        lists,
+                        rows.stream().filter(it -> !anchorsOnly || it.anchor()).toList(),
+                        municipalities)
                 .filter(PageFilter.checkbox("anchor", "participants.anchors-only"))
                 .addTo(model);
+        VisibleRows.add(list.rows().stream()
+                .flatMap(it -> it.item().enrolments().stream())
+                .map(EnrolmentView::id));
         return "organisation/participants";
     }
 
