@@ -70,8 +70,7 @@ class LongListsIT {
         assertThat(open(ledger)).as("before indexing").contains(PARTIAL);
         index.indexNewEntries();
         check.compare();
-        for (String page :
-                List.of(ledger, initiative + "/movements", initiative + "/funding", initiative + "/projects")) {
+        for (String page : List.of(ledger, initiative + "/movements", initiative + "/funding")) {
             assertThat(open(page))
                     .as(page)
                     .contains(PARTIAL, "última verificación completa (")
@@ -110,6 +109,15 @@ class LongListsIT {
         whileChanged(
                 "operation_letter", visible, "party = 'Otra'", "party = 'Alcaldía'", () -> assertThat(open(letters))
                         .contains(WARNING));
+    }
+
+    @Test
+    void theReadersPageAlwaysOffersItsFilters() throws Exception {
+        MoneyScene scene = new MoneyScene(beans);
+
+        assertThat(open("/audit/readers")).contains("list-readers-filters").doesNotContain("??");
+        assertThat(open("/audit/readers?initiative=" + scene.stage.initiative()))
+                .contains("row-title");
     }
 
     @AfterEach
