@@ -23,7 +23,6 @@ import org.hito.workflow.task.TaskRow;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.annotation.Profile;
 import org.springframework.context.event.EventListener;
-import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -83,7 +82,6 @@ class DemoMails {
 
     /** Runs after the application's URL is logged, so that the mails do not delay it. */
     @EventListener
-    @Order
     void ready(ApplicationReadyEvent event) {
         if (outbox.isEmpty()) {
             people.having(Role.DIRECTOR).stream().findFirst().ifPresent(this::write);

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.WeakHashMap;
 import org.hito.platform.CurrentUser;
+import org.hito.platform.ListenerOrder;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
@@ -40,7 +41,7 @@ public class Outbox {
     }
 
     @EventListener
-    @Order(Ordered.HIGHEST_PRECEDENCE)
+    @Order(ListenerOrder.OPEN_OUTBOX)
     void ready(ApplicationReadyEvent event) {
         ready = true;
     }

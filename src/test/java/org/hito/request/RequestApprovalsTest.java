@@ -401,6 +401,7 @@ class RequestApprovalsTest extends ReleaseTestBase {
 
     @Test
     void aDirectorDoesNotInheritTheReviewOfSomebodyWhomSheRemoves() {
+        useATeamWithOneSecretary();
         start(requester, "shortcut", LARGE);
         String username =
                 beans.getBean(People.class).find(secretary).orElseThrow().username();
@@ -408,10 +409,28 @@ class RequestApprovalsTest extends ReleaseTestBase {
         new Api(beans.getBean(MockMvc.class), beans.getBean(As.class))
                 .call(204, director, "DELETE /api/initiatives/" + stage.initiative() + "/team/" + username, Map.of());
         assertThat(task(director, "shortcut-legal")).isEmpty();
+        assertThat(task(creation.chair(stage), "shortcut-legal")).isPresent();
 
         start(requester, "shortcut", LARGE);
         assertThat(task(director, "shortcut-legal")).isEmpty();
         assertThat(task(join("SECRETARY"), "shortcut-legal")).isPresent();
+    }
+
+    @Test
+    void aDirectorDoesNotInheritTheReviewOfSomebodyWhoseAccountIsClosed() {
+        useATeamWithOneSecretary();
+        start(requester, "shortcut", LARGE);
+        assertThat(task(secretary, "shortcut-legal")).isPresent();
+
+        new Api(beans.getBean(MockMvc.class), beans.getBean(As.class))
+                .call(
+                        200,
+                        creation.person("admin", "ADMINISTRATOR"),
+                        "PATCH /api/people/" + secretary,
+                        Map.of("enabled", false));
+
+        assertThat(task(director, "shortcut-legal")).isEmpty();
+        assertThat(task(creation.chair(stage), "shortcut-legal")).isPresent();
     }
 
     @Test
@@ -573,6 +592,14 @@ class RequestApprovalsTest extends ReleaseTestBase {
                 .filter(it -> it.path("outdated").asBoolean())
                 .map(it -> it.path("title").asString())
                 .toList();
+    }
+
+    /** In the usual team, the other secretary would keep the review. */
+    private void useATeamWithOneSecretary() {
+        stage = creation.registered();
+        director = stage.director();
+        requester = join("PROFESSIONAL");
+        secretary = creation.member(stage, "SECRETARY");
     }
 
     private UUID join(String role) {

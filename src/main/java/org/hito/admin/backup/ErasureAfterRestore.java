@@ -2,10 +2,12 @@ package org.hito.admin.backup;
 
 import org.hito.audit.Restorations;
 import org.hito.identity.erasure.ErasureHistory;
+import org.hito.platform.ListenerOrder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.event.EventListener;
+import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
 /**
@@ -26,6 +28,7 @@ class ErasureAfterRestore {
     }
 
     @EventListener(ApplicationReadyEvent.class)
+    @Order(ListenerOrder.REPEAT_ERASURES)
     void repeat() {
         if (!restorations.all().isEmpty()) {
             int repeated = erasures.repeat().size();

@@ -11,6 +11,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.hito.platform.ListenerOrder;
 import org.hito.platform.startup.StartupRefused;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -18,6 +19,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.event.EventListener;
+import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
 /** Serves {@code GET /metrics} on the loopback address if a metrics port is configured. */
@@ -37,6 +39,7 @@ class MetricsPort {
     }
 
     @EventListener(ApplicationReadyEvent.class)
+    @Order(ListenerOrder.OPEN_METRICS_PORT)
     void open() {
         if (port == null) {
             return;

@@ -4,10 +4,12 @@ import org.hito.document.DocumentView;
 import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.document.DocumentReadRule;
 import org.hito.platform.NotAllowed;
+import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
 /** Denies a recused council member access to the initiative's files. */
 @Component
+@Order(DocumentReadRule.EXPLAINED_REFUSAL)
 class RecusalDocumentRule implements DocumentReadRule {
 
     private final RoundAccess access;

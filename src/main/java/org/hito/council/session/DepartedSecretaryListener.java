@@ -11,8 +11,10 @@ import org.hito.identity.PersonView;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamChanged;
+import org.hito.platform.ListenerOrder;
 import org.hito.workflow.task.InAppNotifications;
 import org.springframework.context.event.EventListener;
+import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
 /**
@@ -48,6 +50,7 @@ class DepartedSecretaryListener {
     }
 
     @EventListener
+    @Order(ListenerOrder.LOCK_SESSIONS)
     void on(TeamChanged change) {
         if (!change.joined()) {
             Initiative initiative = initiatives.get(change.initiative());
@@ -60,11 +63,13 @@ class DepartedSecretaryListener {
     }
 
     @EventListener
+    @Order(ListenerOrder.LOCK_SESSIONS)
     void on(PeopleRegister.RolesChanged changed) {
         release(changed.person(), (person, session) -> !access.takesMinutes(person, session));
     }
 
     @EventListener
+    @Order(ListenerOrder.LOCK_SESSIONS)
     void on(PeopleRegister.AccessClosed closed) {
         release(closed.person(), (person, session) -> true);
     }

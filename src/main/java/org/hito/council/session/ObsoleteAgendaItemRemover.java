@@ -3,9 +3,11 @@ package org.hito.council.session;
 import java.util.List;
 import java.util.UUID;
 import org.hito.initiative.InitiativeClosed;
+import org.hito.platform.ListenerOrder;
 import org.springframework.context.MessageSource;
 import org.springframework.context.event.EventListener;
 import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.core.annotation.Order;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -56,6 +58,7 @@ class ObsoleteAgendaItemRemover {
     }
 
     @EventListener
+    @Order(ListenerOrder.CLEAR_AGENDAS)
     void on(InitiativeClosed event) {
         jdbc.sql(
                         """

@@ -11,6 +11,7 @@ import org.hito.council.body.Seat;
 import org.hito.council.body.SeatsChanged;
 import org.hito.council.round.NoteAttendance;
 import org.hito.identity.PeopleRegister;
+import org.hito.platform.ListenerOrder;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
@@ -55,9 +56,8 @@ class SessionSeatUpdater {
         return bodies.seats(body).stream().map(it -> expected(it, substitutes)).toList();
     }
 
-    /** Runs before the listener that updates open votes, because a session is always locked before its round. */
     @EventListener
-    @Order(1)
+    @Order(ListenerOrder.LOCK_SESSIONS)
     @Transactional(propagation = Propagation.MANDATORY)
     public void on(SeatsChanged event) {
         guestsAndApologies.dropApologiesOfFormerHolders(event.body(), bodies.seats(event.body()));
@@ -65,12 +65,14 @@ class SessionSeatUpdater {
     }
 
     @EventListener
+    @Order(ListenerOrder.LOCK_SESSIONS)
     @Transactional(propagation = Propagation.MANDATORY)
     public void on(PeopleRegister.AccessClosed event) {
         replaceOfficer(event.person());
     }
 
     @EventListener
+    @Order(ListenerOrder.LOCK_SESSIONS)
     @Transactional(propagation = Propagation.MANDATORY)
     public void on(PeopleRegister.RolesChanged event) {
         replaceOfficer(event.person());

@@ -10,7 +10,9 @@ import org.hito.initiative.Initiatives;
 import org.hito.initiative.Team;
 import org.hito.initiative.TeamMembership;
 import org.hito.initiative.TeamRole;
+import org.hito.platform.ListenerOrder;
 import org.springframework.context.event.EventListener;
+import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -34,6 +36,7 @@ class EndMemberships {
     }
 
     @EventListener
+    @Order(ListenerOrder.LEAVE_TEAMS)
     public void on(PeopleRegister.AccessClosed closed) {
         end(closed.person(), role -> true);
     }

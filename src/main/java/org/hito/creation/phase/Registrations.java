@@ -7,6 +7,7 @@ import java.util.UUID;
 import org.hito.workflow.engine.DeployedForms.DeployedForm;
 import org.hito.workflow.prefill.FormAnswerSource;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.annotation.Order;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
@@ -14,6 +15,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Stores the answers of an initiative's registration form. */
 @Component
+@Order(FormAnswerSource.OWN_FORM)
 public class Registrations implements FormAnswerSource {
 
     public static final String FORM = "register-initiative";

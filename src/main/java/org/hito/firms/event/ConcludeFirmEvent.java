@@ -9,9 +9,9 @@ import org.hito.form.FieldError;
 import org.hito.initiative.ClosureOutcome;
 import org.hito.initiative.ClosureOutcomes;
 import org.hito.initiative.InitiativeClosed;
+import org.hito.platform.ListenerOrder;
 import org.hito.workflow.engine.Processes;
 import org.springframework.context.event.EventListener;
-import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -79,12 +79,9 @@ public class ConcludeFirmEvent {
         auditLog.concluded(it, status, summary.strip());
     }
 
-    /**
-     * Ends a closed initiative's open events, unless they were handed over. Runs before the initiative's questions to firms
-     * are closed, so that guests are still notified.
-     */
+    /** Ends a closed initiative's open events, unless they were handed over. */
     @EventListener
-    @Order(Ordered.HIGHEST_PRECEDENCE)
+    @Order(ListenerOrder.END_FIRM_EVENTS)
     @Transactional(propagation = Propagation.MANDATORY)
     public void on(InitiativeClosed event) {
         for (FirmEvent it : table.of(event.initiative())) {

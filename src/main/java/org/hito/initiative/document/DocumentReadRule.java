@@ -9,5 +9,8 @@ import org.hito.initiative.InitiativeAccess.Sight;
  */
 public interface DocumentReadRule {
 
+    /** The order of a rule that tells its reason. It comes before those that answer "not found", because the first refusal wins. */
+    int EXPLAINED_REFUSAL = 0;
+
     void check(DocumentView document, Sight sight);
 }

@@ -120,7 +120,7 @@ public class ReadDocument {
         }
         Initiative initiative = access.visible(document.initiative());
         InitiativeAccess.Sight sight = access.sight(initiative);
-        rules.forEach(it -> it.check(document, sight));
+        rules.orderedStream().forEach(it -> it.check(document, sight));
     }
 
     /** The stored content with the hash that the audit log recorded for it. */

@@ -15,9 +15,11 @@ import org.hito.organisation.register.OrganisationCorrected;
 import org.hito.organisation.register.Organisations;
 import org.hito.organisation.register.ParticipantsNamed;
 import org.hito.platform.CurrentUser;
+import org.hito.platform.ListenerOrder;
 import org.hito.workflow.engine.Decisions;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.event.EventListener;
+import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -68,6 +70,7 @@ class Admission {
 
     /** Evaluates the firm again, because missing or wrong data may have been corrected. */
     @EventListener
+    @Order(ListenerOrder.ADMIT_FIRMS)
     @Transactional(propagation = Propagation.MANDATORY)
     public void on(OrganisationCorrected event) {
         for (Enrolment it : table.waiting(event.organisation())) {

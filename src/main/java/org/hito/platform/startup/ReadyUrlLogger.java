@@ -1,13 +1,13 @@
 package org.hito.platform.startup;
 
 import java.net.InetAddress;
+import org.hito.platform.ListenerOrder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.web.server.WebServer;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.event.EventListener;
-import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
 import org.springframework.stereotype.Component;
@@ -19,7 +19,7 @@ class ReadyUrlLogger {
     private static final Logger LOG = LoggerFactory.getLogger(ReadyUrlLogger.class);
 
     @EventListener
-    @Order(Ordered.LOWEST_PRECEDENCE - 1)
+    @Order(ListenerOrder.LOG_READY_URL)
     void ready(ApplicationReadyEvent event) {
         WebServer server =
                 event.getApplicationContext() instanceof WebServerApplicationContext web ? web.getWebServer() : null;

@@ -1,5 +1,7 @@
 package org.hito.workflow.task;
 
+import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.function.Predicate;
 import org.hito.identity.PeopleRegister;
@@ -68,9 +70,23 @@ class TaskRerouting {
         refresh(task -> change.initiative().equals(task.initiative()));
     }
 
+    /**
+     * Skips the tasks that name only other people. They include the reviews that the person has just lost by leaving a team. Another
+     * refresh would give those to the director, because {@link ReviewerRemovals} finds the removal only after the commit.
+     */
+    @EventListener
+    void on(PeopleRegister.AccessClosed closed) {
+        String named = Audience.key(Audience.NAMED, closed.person());
+        List<String> routed = table.routed().stream().map(TaskRow::id).toList();
+        Map<String, List<String>> audiences = table.audiences(routed);
+        routed.stream()
+                .filter(task -> audiences.getOrDefault(task, List.of()).stream()
+                        .anyMatch(key -> key.equals(named) || !key.startsWith(Audience.NAMED)))
+                .forEach(projection::refresh);
+    }
+
     /** The hourly run covers changes that publish no event, such as a reopened account. */
     @OnTheHour
-    @EventListener(PeopleRegister.AccessClosed.class)
     void refreshAll() {
         refresh(task -> true);
     }
