@@ -3,6 +3,7 @@ package org.hito.simulation;
 import java.util.stream.LongStream;
 import org.hito.platform.MovableClock;
 import org.hito.testing.Depth;
+import org.hito.testing.ReversedListeners;
 import org.hito.testing.TestClock;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.TestInstance;
@@ -14,7 +15,7 @@ import org.springframework.context.ApplicationContext;
 
 /**
  * The base class of tests that simulate a chamber. {@code -Dsimulation.seeds=17} or {@code 1-200} chooses the seeds, and
- * {@code -Dsimulation.days} the length of each run.
+ * {@code -Dsimulation.days} the length of each run. Even seeds run with {@link ReversedListeners}.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 public abstract class SimulationTestBase {
@@ -51,7 +52,17 @@ public abstract class SimulationTestBase {
         String replay = "mvn verify -Dit.test=%s -Dsimulation.seeds=%d -Dsimulation.days=%d -Dhito.test.date=%s"
                 .formatted(getClass().getSimpleName(), seed, DAYS, TestClock.today());
 
-        Simulation.run(hito, coverage, start(), seed, DAYS, replay);
+        boolean reversed = seed % 2 == 0;
+        if (reversed) {
+            ReversedListeners.toggle(hito);
+        }
+        try {
+            Simulation.run(hito, coverage, start(), seed, DAYS, replay);
+        } finally {
+            if (reversed) {
+                ReversedListeners.toggle(hito);
+            }
+        }
     }
 
     @AfterAll
