@@ -24,12 +24,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Scans the test sources for AssertJ's {@code allMatch} and {@code allSatisfy}, which pass on an empty list. The same
+ * Scans the test sources for AssertJ's {@code allMatch}, {@code allSatisfy} and {@code isSorted}, which pass on an empty list. The same
  * assertion chain must first check that the list is not empty.
  */
 class AssertionRulesTest {
 
-    private static final Pattern ON_ALL_ELEMENTS = Pattern.compile("allMatch|allSatisfy");
+    private static final Pattern ON_ALL_ELEMENTS = Pattern.compile("allMatch|allSatisfy|isSorted|isSortedAccordingTo");
     private static final Pattern MAY_DROP_ELEMENTS = Pattern.compile("filteredOn.*|flatExtracting|flatMap");
     private static final Pattern PROVES_AN_ELEMENT = Pattern.compile(
             "isNotEmpty|hasSize|hasSizeGreater.*|hasSizeBetween|contains(Exactly.*|Only|Keys?|Entry)?|anyMatch|anySatisfy");
@@ -53,6 +53,7 @@ class AssertionRulesTest {
     @ParameterizedTest
     @CsvSource({
         "assertThat(rows).allMatch(valid), 1",
+        "assertThat(rows).isSorted(), 1",
         "assertThat(rows).hasSizeLessThan(2).allSatisfy(valid), 1",
         "assertThat(rows).isNotEmpty().filteredOn(open).allMatch(valid), 1",
         "assertThat(rows).isNotEmpty().extracting(name).allMatch(valid), 0",

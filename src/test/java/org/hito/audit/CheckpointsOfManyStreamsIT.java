@@ -244,7 +244,8 @@ class CheckpointsOfManyStreamsIT extends CheckpointsTest {
         Map<String, Long> everything = trail.heads().entrySet().stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, it -> it.getValue().seq()));
         List<Long> since = trail.covering(everything);
-        assertThat(since).doesNotHaveDuplicates().hasSizeLessThan(MANY);
+        assertThat(since).isNotEmpty().doesNotHaveDuplicates().hasSizeLessThan(MANY);
+        assertThat(everything).isNotEmpty();
         for (Map.Entry<String, Long> one : everything.entrySet()) {
             assertThat(since).anyMatch(it -> sawNow(it, one.getKey(), one.getValue()));
         }

@@ -52,7 +52,7 @@ class NotificationsInBrowserIT {
             int all = member.page.locator(".lines > li").count();
             assertThat(all).as("a handful").isBetween(3, 40);
             member.open("/mails");
-            assertThat(member.page.locator(".lines > li").count()).isLessThan(all);
+            assertThat(member.page.locator(".lines > li").count()).isBetween(1, all - 1);
             member.press(".lines .line-title");
             assertThat(member.text()).contains((String) told.get("display_name"));
             member.press(".mail-text a");
@@ -66,10 +66,11 @@ class NotificationsInBrowserIT {
 
     @Test
     void demoOutboxHasNoNotificationOlderThan120Days() {
-        assertThat(jdbc.queryForObject(
-                        "SELECT count(*) FROM notification_outbox WHERE at < past_change() - interval '120 days'",
-                        Integer.class))
-                .isZero();
+        assertThat(jdbc.queryForList(
+                        "SELECT extract(day FROM past_change() - at)::int FROM notification_outbox", Integer.class))
+                .as("ages in days")
+                .isNotEmpty()
+                .allMatch(age -> age < 120);
     }
 
     @Test

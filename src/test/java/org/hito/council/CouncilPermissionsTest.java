@@ -201,7 +201,10 @@ class CouncilPermissionsTest {
                                     .as(act + " by " + reader)
                                     .isTrue();
                         } else {
-                            assertThat(answers).as(act + " by " + reader).isSubsetOf(403, 404, 409);
+                            assertThat(answers)
+                                    .as(act + " by " + reader)
+                                    .isNotEmpty()
+                                    .isSubsetOf(403, 404, 409);
                         }
                     });
                 });

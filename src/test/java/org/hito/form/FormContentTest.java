@@ -172,8 +172,9 @@ class FormContentTest {
             english.load(file);
         }
         assertThat(new TreeSet<>(english.stringPropertyNames())).isEqualTo(spanish.keySet());
-        assertThat(english.values()).noneMatch(text -> text.toString().isBlank());
-        assertThat(spanish.values()).noneMatch(String::isBlank);
+        assertThat(english.values()).isNotEmpty().noneMatch(text -> text.toString()
+                .isBlank());
+        assertThat(spanish.values()).isNotEmpty().noneMatch(String::isBlank);
     }
 
     /**

@@ -410,7 +410,9 @@ class DemonstrationAuditTextIT {
                         .with(as.person(as.view("auditor").id())));
         assertThat(JsonPath.<List<String>>read(found, "$.items[*].event"))
                 .contains("council.item-submitted", "council.ballot-cast", "council.round-closed");
-        assertThat(JsonPath.<List<String>>read(found, "$.items[*].data.round")).isSubsetOf(its);
+        assertThat(JsonPath.<List<String>>read(found, "$.items[*].data.round"))
+                .isNotEmpty()
+                .isSubsetOf(its);
     }
 
     /** The director can see individual votes on the round's page, and therefore also in the project's history. */

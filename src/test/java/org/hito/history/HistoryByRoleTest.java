@@ -365,7 +365,9 @@ class HistoryByRoleTest {
             page(403, other, path + "/history/verification");
             page(200, other, path + "/history?phase=MOBILISATION");
         }
-        assertThat(system("audit.read")).noneMatch(it -> it.contains(path + "/history?phase=MOBILISATION"));
+        assertThat(system("audit.read"))
+                .isNotEmpty()
+                .noneMatch(it -> it.contains(path + "/history?phase=MOBILISATION"));
     }
 
     @Test

@@ -74,8 +74,7 @@ class UrlDescriberTest {
                 .extracting(it -> it.split("/")[1])
                 .hasSizeGreaterThan(MANY)
                 .filteredOn(it -> !words.hasTitle(it))
-                .isSubsetOf(
-                        "actors",
+                .containsOnly(
                         "attendance-imports",
                         "bodies",
                         "decisions",
@@ -98,6 +97,8 @@ class UrlDescriberTest {
                 .filteredOn(it -> it.getValue().getBeanType().getName().startsWith("org.hito."))
                 .flatExtracting(it -> it.getKey().getPatternValues())
                 .hasSizeGreaterThan(MANY)
+                .allSatisfy(
+                        it -> assertThat(words.describe(it, Map.of())).as(it).isNotBlank())
                 .filteredOn(it -> words.describe(it, Map.of()).contains("/"))
                 .containsOnly("/error");
     }

@@ -200,7 +200,9 @@ class ImportedInitiativeJourneyTest {
                         .asString()))
                 .containsExactly("APPROVED", "PENDING", "PENDING", "PENDING");
         assertThat(initiative.at("/milestones/1/planned").asString()).isEqualTo("2027-03-30");
-        assertThat(years(id)).noneMatch(it -> it.path("status").asString().equals("PLANNING"));
+        assertThat(years(id))
+                .isNotEmpty()
+                .noneMatch(it -> it.path("status").asString().equals("PLANNING"));
         assertThat(confirmation(id)).isEqualTo("ASKED");
 
         stood(
@@ -474,6 +476,7 @@ class ImportedInitiativeJourneyTest {
                 .anyMatch(it -> it.contains("en la luna") && it.contains("Ya opera"));
         assertThat(wrong.path("faults").valueStream().map(it -> it.path("column")
                         .asString()))
+                .isNotEmpty()
                 .noneMatch(it -> it.startsWith("Hito"));
     }
 

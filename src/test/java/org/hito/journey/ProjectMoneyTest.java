@@ -211,7 +211,11 @@ class ProjectMoneyTest extends ProjectJourney {
                     : "&after=" + page.path("next").asString();
         }
 
-        assertThat(told).isSorted().doesNotHaveDuplicates().hasSize(events(id).size());
+        assertThat(told)
+                .isNotEmpty()
+                .isSorted()
+                .doesNotHaveDuplicates()
+                .hasSize(events(id).size());
         assertThat(events(id)).startsWith("project.proposed").endsWith("project.money-spent");
         for (String about : List.of("", "/spendings", "/history?limit=200")) {
             assertThat(client.get("director", "/api/projects/" + id + about)

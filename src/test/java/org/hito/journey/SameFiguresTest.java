@@ -185,9 +185,15 @@ class SameFiguresTest {
                 between(page("director", "/initiatives/" + id + "/funding"), "id=\"services-title\"", "</details>");
         String charges = page("director", between(income, "href=\"", "\"").replace("&amp;", "&"));
 
-        assertThat(amounts(income)).isNotEmpty().allSatisfy(it -> assertThat(
-                        between(charges, "class=\"list-summary", "</p>"))
-                .contains(">" + it + "<"));
+        String summary = between(charges, "class=\"list-summary", "</p>");
+
+        // The summary has the amounts charged, paid and due. The funding page has those paid, due and overdue, unless
+        // they are zero.
+        List<String> paidAndDue = amounts(summary, "strong").stream()
+                .skip(1)
+                .filter(it -> !it.startsWith("0"))
+                .toList();
+        assertThat(amounts(income, "dd").stream().limit(2)).isNotEmpty().containsExactlyElementsOf(paidAndDue);
     }
 
     @Test
@@ -273,8 +279,8 @@ class SameFiguresTest {
                 .asString();
     }
 
-    private static List<String> amounts(String html) {
-        return Pattern.compile("<dd>([^<]+)")
+    private static List<String> amounts(String html, String tag) {
+        return Pattern.compile("<" + tag + ">([^<]+)")
                 .matcher(html)
                 .results()
                 .map(it -> it.group(1))

@@ -29,15 +29,16 @@ class SameStepInManyProjectsTest extends ProjectJourney {
         propose(Map.of("name", of("Compra de empaques")));
         propose(Map.of("name", of("Compra de fletes")));
 
-        assertThat(EVERYBODY).isNotEmpty().allSatisfy(person -> assertThat(
-                        client.get(person, "/api/tasks?limit=200&initiative=" + initiative)
-                                .must(200)
-                                .body()
-                                .path("items")
-                                .valueStream()
-                                .map(SameStepInManyProjectsTest::said)
-                                .toList())
-                .doesNotHaveDuplicates());
+        assertThat(EVERYBODY)
+                .map(person -> client.get(person, "/api/tasks?limit=200&initiative=" + initiative)
+                        .must(200)
+                        .body()
+                        .path("items")
+                        .valueStream()
+                        .map(SameStepInManyProjectsTest::said)
+                        .toList())
+                .anyMatch(labels -> labels.size() > 1)
+                .allSatisfy(labels -> assertThat(labels).doesNotHaveDuplicates());
         assertThat(page("director", "/initiatives/" + initiative)).contains("Compra de empaques", "Compra de fletes");
     }
 

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.hito.platform.ActingUser;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.MovableClock;
+import org.hito.workflow.task.PendingAction;
 import org.hito.workflow.task.PendingActionCollector;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -30,6 +32,9 @@ class UnattendedWorkTest extends ProjectJourney {
 
     @Test
     void matterAdjournedWithoutADateIsPendingForTheChairThenEscalated() {
+        assertThat(escalatedToAdministrator())
+                .as("unattended work in the demonstration")
+                .isEmpty();
         String project = propose(MACRO);
         while (tasks("chair", project).isEmpty()) {
             JsonNode task = tasks("director", project).get(0);
@@ -49,20 +54,28 @@ class UnattendedWorkTest extends ProjectJourney {
         assertThat(paths("chair")).contains(round);
         assertThat(paths("secretary")).contains(round);
 
+        clock.advance(Duration.ofDays(11));
+        int escalated = escalatedToAdministrator().size();
+
         client.post("chair", "/api" + round + "/resume", Map.of("grounds", "Ya hay quórum"))
                 .must(200);
+        assertThat(escalatedToAdministrator()).hasSize(escalated - 1);
         assertThat(paths("chair")).doesNotContain(round);
         assertThat(paths("secretary")).doesNotContain(round);
     }
 
-    @Test
-    void demoDataHasNoUnattendedWork() {
-        assertThat(paths("admin")).noneMatch(it -> it.equals("/initiatives"));
+    private List<String> escalatedToAdministrator() {
+        return pending("admin")
+                .filter(it -> it.key().startsWith("portfolio.left."))
+                .map(PendingAction::path)
+                .toList();
     }
 
     private List<String> paths(String person) {
-        return currentUser.as(ActingUser.person(as.view(person).id()), pendingActionCollector::mine).stream()
-                .map(it -> it.path())
-                .toList();
+        return pending(person).map(PendingAction::path).toList();
+    }
+
+    private Stream<PendingAction> pending(String person) {
+        return currentUser.as(ActingUser.person(as.view(person).id()), pendingActionCollector::mine).stream();
     }
 }

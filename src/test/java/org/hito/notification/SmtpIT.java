@@ -633,7 +633,7 @@ class SmtpIT {
                 .as("the secretary is asked to sign; the chair just approved")
                 .hasSize(1);
         assertThat(asked.get(0)).contains(NotificationScene.address(secretary));
-        assertThat(ids(smtp)).doesNotHaveDuplicates();
+        assertThat(ids(smtp)).isNotEmpty().doesNotHaveDuplicates();
     }
 
     @Test

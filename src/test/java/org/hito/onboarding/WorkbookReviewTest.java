@@ -121,7 +121,7 @@ class WorkbookReviewTest {
         JsonNode preview = scene.preview(stage, pledge(pledges(new TestWorkbook()), funder(), 9_000_000, 2));
 
         assertThat(total(preview)).isEqualTo(18_000_000);
-        assertThat(preview.path("warnings")).noneMatch(it -> it.hasNonNull("question"));
+        assertThat(preview.required("warnings")).noneMatch(it -> it.hasNonNull("question"));
         assertThat(total(scene.preview(stage, pledge(pledges(new TestWorkbook()), funder(), 9_000_000, 1))))
                 .isEqualTo(9_000_000);
     }
@@ -194,6 +194,7 @@ class WorkbookReviewTest {
                 .allMatch(it -> it.rows().size() > 1);
         assertThat(preview.path("faults")).isEmpty();
         assertThat(preview.at("/totals/records").findValuesAsString("type"))
+                .isNotEmpty()
                 .isSubsetOf("initiative", "new-organisation");
         try (ZipFile zip = ZipFile.builder().setByteArray(template).get()) {
             assertThat(zip.getInputStream(zip.getEntry("xl/worksheets/sheet3.xml")))

@@ -163,6 +163,7 @@ class PdfPrinterTest {
     void allFontsAreEmbedded() throws IOException {
         try (PDDocument pdf = Loader.loadPDF(print("Ж"))) {
             for (PDPage page : pdf.getPages()) {
+                assertThat(page.getResources().getFontNames()).isNotEmpty();
                 for (var name : page.getResources().getFontNames()) {
                     assertThat(page.getResources().getFont(name).isEmbedded()).isTrue();
                 }

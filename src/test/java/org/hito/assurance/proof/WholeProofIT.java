@@ -232,9 +232,9 @@ class WholeProofIT {
                         "Cumplida",
                         "hasta el ");
         assertThat(proof.text("index.en.html")).contains("Conditions", "Met", "until ");
-        for (String file : JsonPath.<List<String>>read(String.valueOf(met.get("evidence")), "$")) {
-            assertThat(proof.text("index.html")).contains("href=\"files/" + file);
-        }
+        assertThat(JsonPath.<List<String>>read(String.valueOf(met.get("evidence")), "$"))
+                .isNotEmpty()
+                .allSatisfy(file -> assertThat(proof.text("index.html")).contains("href=\"files/" + file));
         assertThat(leadNowhere(proof)).isEmpty();
     }
 

@@ -98,6 +98,7 @@ class OcelExportIT {
                 .collect(Collectors.toSet());
         assertThat(objects).hasSize(log.path("objects").size());
         assertThat(log.path("events").valueStream().map(it -> it.path("id").asString()))
+                .isNotEmpty()
                 .doesNotHaveDuplicates();
         assertThat(log.path("events")
                         .valueStream()

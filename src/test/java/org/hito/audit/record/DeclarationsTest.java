@@ -100,6 +100,7 @@ class DeclarationsTest {
     @Test
     void everyRecordTypeWithATableIsComparedOrSaysWhyNot(@Autowired Comparison.Source comparisons) {
         assertThat(types.all())
+                .isNotEmpty()
                 .filteredOn(it -> it.first(Table.class).isPresent() && !it.isCompared())
                 .filteredOn(it -> it.first(Aspect.NotCompared.class).isEmpty())
                 .extracting(RecordType::name)

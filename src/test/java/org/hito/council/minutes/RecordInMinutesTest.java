@@ -120,7 +120,7 @@ class RecordInMinutesTest {
         assertThat(scene.last(second).tally().cast())
                 .as("silence that carries nothing is no vote")
                 .isZero();
-        assertThat(scene.last(second).roll()).noneMatch(it -> it.hasCast());
+        assertThat(scene.last(second).roll()).isNotEmpty().noneMatch(it -> it.hasCast());
         client.ok(secretary, post(session + "/close"), "{}");
 
         assertThat(written())

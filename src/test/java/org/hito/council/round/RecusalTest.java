@@ -215,7 +215,7 @@ class RecusalTest {
     void a_party_is_recognised_by_its_former_name() {
         String before = "Hilanderías " + UUID.randomUUID();
         Before council = scene.council(3, CouncilRule.SIMPLE, List.of(before));
-        assertThat(scene.last(council).roll()).noneMatch(RollSeat::interested);
+        assertThat(scene.last(council).roll()).isNotEmpty().noneMatch(RollSeat::interested);
         community.takesPart(council.initiative(), before, ActorKind.FIRM);
         community.takesPart(council.initiative(), "Entidad 2", ActorKind.FIRM);
         scene.run(

@@ -35,7 +35,7 @@ class ClusterMapViewTest {
         ClusterMapView map = read(null);
         assertThat(map.gaps()).isEqualTo(1);
         assertThat(map.map().lines()).extracting(map::missing).containsExactly(false, true, true);
-        assertThat(map.map().boxes()).noneMatch(map::faded);
+        assertThat(map.map().boxes()).isNotEmpty().noneMatch(map::faded);
         assertThat(map.joints()).isEmpty();
     }
 

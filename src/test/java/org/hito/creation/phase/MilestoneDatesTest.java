@@ -219,7 +219,7 @@ class MilestoneDatesTest {
             return stage;
         });
         assertThat(scene.initiative(stage).late(M1.plusDays(20))).isFalse();
-        assertThat(days(stage)).isSorted().doesNotContainAnyElementsOf(PLAN);
+        assertThat(days(stage)).isNotEmpty().isSorted().doesNotContainAnyElementsOf(PLAN);
     }
 
     /** Creates a planned initiative whose director and chair have been notified that the first milestone is late. */

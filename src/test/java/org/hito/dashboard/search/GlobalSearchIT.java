@@ -105,6 +105,7 @@ class GlobalSearchIT {
                 "SET LOCAL enable_seqscan = off; SET LOCAL enable_indexscan = off; SET LOCAL enable_nestloop = off");
         // with this cost, an index wins even on a table of a few rows
         jdbc.execute("SET LOCAL cpu_operator_cost = 1");
+        assertThat(types.all(Searchable.class)).isNotEmpty();
         for (Searchable declared : types.all(Searchable.class)) {
             for (String text : declared.texts()) {
                 String sql = "EXPLAIN SELECT 1 FROM %s WHERE searchable_text(%s) LIKE '%%xyz%%'"

@@ -51,7 +51,7 @@ class MeetingPolicyTest {
 
         List<Proposal> proposed = MeetingPolicy.propose(firms, Map.of());
 
-        assertThat(proposed).doesNotHaveDuplicates();
+        assertThat(proposed).isNotEmpty().doesNotHaveDuplicates();
         assertThat(firms).isNotEmpty().allSatisfy(firm -> assertThat(proposed)
                 .filteredOn(it -> it.one().equals(firm) || it.other().equals(firm))
                 .hasSizeBetween(2, 3));
@@ -66,6 +66,7 @@ class MeetingPolicyTest {
                                 turns.get(it) + " " + pairs.get(it).other())
                                 .stream()))
                 .as("nobody sits at two tables at once")
+                .isNotEmpty()
                 .doesNotHaveDuplicates();
     }
 

@@ -200,6 +200,7 @@ class EventFeedTest {
         assertThat(records.all(PublishedEvents.class))
                 .flatExtracting(PublishedEvents::sources)
                 .flatExtracting(PublishedEvents.Source::auditEvents)
+                .isNotEmpty()
                 .isSubsetOf(records.all().stream()
                         .flatMap(it -> it.eventNames().stream())
                         .toList());

@@ -281,6 +281,7 @@ class LiveTablesIT {
     void theInitiativeFilterNarrowsEveryTableAndRevealsNothing() {
         String energy = jdbc.queryForObject("SELECT id::text FROM initiative WHERE name LIKE 'Energía%'", String.class);
         var actors = values(list("director", "/api/actors?initiative=" + energy), "id");
+        assertThat(tables.all()).isNotEmpty();
         for (LiveTable table : tables.all()) {
             String name = table.name();
             String path = "/api/tables/" + name + ".json?initiative=" + energy;

@@ -101,6 +101,7 @@ class ExactDocumentTest {
     @Test
     void noSchemaIsEmpty() {
         assertThat(schemas.propertyNames())
+                .isNotEmpty()
                 .filteredOn(it -> schemas.path(it).isEmpty())
                 .isEmpty();
     }

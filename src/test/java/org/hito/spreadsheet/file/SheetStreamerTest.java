@@ -53,7 +53,7 @@ class SheetStreamerTest {
         }
 
         assertThat(read(csv.toString().getBytes(StandardCharsets.UTF_8))).isEqualTo(expected);
-        assertThat(progress).isSorted().anyMatch(it -> it > 30 && it < 70);
+        assertThat(progress).isNotEmpty().isSorted().anyMatch(it -> it > 30 && it < 70);
     }
 
     @Test

@@ -316,6 +316,7 @@ class IssuedStatementTest {
         UnpackedProof proof = UnpackedProof.of(download("/api" + path + "/proof.zip"), folder);
         UnpackedProof.Verdict verdict = proof.verify();
         assertThat(verdict.exit()).as(verdict.says()).isZero();
+        assertThat(proof.files()).isNotEmpty();
         for (String file : proof.files()) {
             assertThat(Files.readString(folder.resolve(file), StandardCharsets.ISO_8859_1))
                     .as(file)

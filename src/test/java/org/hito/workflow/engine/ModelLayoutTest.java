@@ -76,6 +76,7 @@ class ModelLayoutTest {
         Diagram diagram = Diagram.of(model);
 
         assertThat(pairs(diagram.edges().keySet()))
+                .isNotEmpty()
                 .filteredOn(pair -> !forkOrMerge(diagram.segments(pair.one()), diagram.segments(pair.other())))
                 .filteredOn(pair -> meet(diagram.segments(pair.one()), diagram.segments(pair.other())))
                 .isEmpty();
@@ -104,6 +105,7 @@ class ModelLayoutTest {
         Set<String> boundary = ids(model.elements("boundaryEvent"));
 
         assertThat(pairs(diagram.shapes().keySet()))
+                .isNotEmpty()
                 .filteredOn(pair -> boundary.contains(pair.one()) == boundary.contains(pair.other()))
                 .filteredOn(pair ->
                         !diagram.contains(pair.one(), pair.other()) && !diagram.contains(pair.other(), pair.one()))
