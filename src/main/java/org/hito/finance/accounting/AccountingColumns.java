@@ -34,11 +34,14 @@ final class AccountingColumns {
     private final Sheet sheet;
     private final List<@Nullable String> recognised;
     private final Vocabulary<AccountingField> lesserHeadings;
+    private final Vocabulary<EntrySide> sides;
 
-    AccountingColumns(ImportTarget target, Sheet sheet, Vocabulary<AccountingField> lesserHeadings) {
+    AccountingColumns(
+            ImportTarget target, Sheet sheet, Vocabulary<AccountingField> lesserHeadings, Vocabulary<EntrySide> sides) {
         this.sheet = sheet;
         this.recognised = target.recognise(sheet);
         this.lesserHeadings = lesserHeadings;
+        this.sides = sides;
     }
 
     List<@Nullable String> propose(Answers answers) {
@@ -111,6 +114,8 @@ final class AccountingColumns {
                 hasNumbers(column, NET_AMOUNT)
                         && AccountingField.AMOUNTS.stream().skip(1).noneMatch(this::has);
             case DAY -> NameNormaliser.of(heading).startsWith("fecha ");
+            // "Transacción" can also head numbers or descriptions.
+            case TYPE -> named && has(AccountingField.AMOUNT) && values(column).allMatch(it -> sides.find(it) != null);
             case CURRENCY -> values(column).allMatch(CURRENCY_CODE.asMatchPredicate());
             case DEBIT, CREDIT -> named && AccountingField.AMOUNTS.stream().noneMatch(this::has);
             case EXPENSE -> named && has(AccountingField.INCOME);

@@ -38,7 +38,7 @@ final class AccountingFileReader {
     AccountingFileReader(MappedSheet mapped, AccountingSchema schema, MessageSource texts) {
         mapped.sheet().mustHaveLines();
         this.schema = schema;
-        this.sheet = new AccountingSheet(mapped, schema);
+        this.sheet = schema.content(mapped);
         this.cells = sheet.cells();
         this.sources = new RowSources(cells, schema.sources());
         this.layout = mapped.layout();
@@ -123,16 +123,11 @@ final class AccountingFileReader {
                 values,
                 source.contribution() == null ? category(line) : null,
                 ofExpense.apply(AccountingField.ACTION),
-                new EntryOrigins.Origin(layout, voucher(line), row.hash()),
+                new EntryOrigins.Origin(layout, StringUtils.truncate(cells.voucher(line), MAX_VOUCHER), row.hash()),
                 decision,
                 sheet.doubt(row)
                         .filter(it -> it.open() && (reversed || !decision.includes()))
                         .orElse(null)));
-    }
-
-    private String voucher(Sheet.Line line) {
-        String written = cells.text(line, AccountingField.VOUCHER);
-        return written.matches(".*[1-9].*") ? StringUtils.truncate(written, MAX_VOUCHER) : "";
     }
 
     private ExpenseCategory category(Sheet.Line line) {

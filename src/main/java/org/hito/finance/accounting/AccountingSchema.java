@@ -52,6 +52,7 @@ final class AccountingSchema implements ImportSchema {
 
     private final Vocabulary<AccountingField> lesserHeadings = new Vocabulary<>();
     private final boolean inWorkbook;
+    private @Nullable AccountingSheet lastRead;
 
     /** @param inWorkbook whether doubtful rows are asked about with the columns, because a workbook's preview asks nothing */
     AccountingSchema(MessageSource texts, FundingSourceMatcher fundingSourceMatcher, boolean inWorkbook) {
@@ -67,6 +68,16 @@ final class AccountingSchema implements ImportSchema {
                 Vocabulary.of(texts, AccountingField.class).map(AccountingField::name));
         this.sides = Vocabulary.of(texts, EntrySide.class);
         this.categories = Vocabulary.of(texts, ExpenseCategory.class);
+    }
+
+    /** The questions and the rows of one mapping share a reading, because it compares all rows with each other. */
+    AccountingSheet content(MappedSheet sheet) {
+        AccountingSheet content = lastRead;
+        if (content == null || !content.cells().sheet().equals(sheet)) {
+            content = new AccountingSheet(sheet, this);
+            lastRead = content;
+        }
+        return content;
     }
 
     FundingSourceMatcher sources() {
@@ -90,12 +101,12 @@ final class AccountingSchema implements ImportSchema {
 
     @Override
     public List<@Nullable String> proposeColumns(ImportTarget movements, Sheet sheet, Answers answers) {
-        return new AccountingColumns(movements, sheet, lesserHeadings).propose(answers);
+        return new AccountingColumns(movements, sheet, lesserHeadings, sides).propose(answers);
     }
 
     @Override
     public List<ColumnChoice> columnChoices(ImportTarget movements, Sheet sheet, List<@Nullable String> proposed) {
-        return new AccountingColumns(movements, sheet, lesserHeadings).choices(proposed);
+        return new AccountingColumns(movements, sheet, lesserHeadings, sides).choices(proposed);
     }
 
     @Override
@@ -137,7 +148,7 @@ final class AccountingSchema implements ImportSchema {
                     CONTRIBUTION, Message.of("accounting.question.contribution"), options, sheet.answers()));
         }
         if (sheet.has(AccountingField.DAY.name()) && problems(sheet).isEmpty()) {
-            AccountingSheet content = new AccountingSheet(sheet, this);
+            AccountingSheet content = content(sheet);
             questions.addAll(content.selection().questions());
             if (inWorkbook) {
                 content.rows().all().stream()

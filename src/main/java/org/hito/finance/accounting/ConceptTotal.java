@@ -2,11 +2,11 @@ package org.hito.finance.accounting;
 
 import java.math.BigDecimal;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.hito.finance.ledger.Movement;
 import org.hito.platform.NameNormaliser;
 import org.springframework.util.StringUtils;
@@ -21,27 +21,30 @@ public record ConceptTotal(String concept, boolean receipt, int rows, BigDecimal
 
     /** Those with the most words that no other row has come first, because they are the exceptions. */
     static List<ConceptTotal> of(List<EntryValues> rows) {
-        Map<String, Long> uses = rows.stream()
-                .flatMap(it -> words(it.concept()))
-                .collect(Collectors.groupingBy(it -> it, Collectors.counting()));
-        return rows.stream()
+        record Key(Movement.Kind kind, String currency, List<String> words) {}
+        record Ranked(ConceptTotal total, long uniqueWords) {}
+        Map<Key, List<EntryValues>> groups = rows.stream()
                 .collect(Collectors.groupingBy(
-                        it -> List.of(
-                                it.kind(), it.currency(), words(it.concept()).toList()),
+                        it -> new Key(it.kind(), it.currency(), words(it.concept())),
                         LinkedHashMap::new,
-                        Collectors.toList()))
-                .values()
-                .stream()
-                .map(ConceptTotal::sum)
-                .sorted(Comparator.comparingLong((ConceptTotal it) -> -words(it.concept)
-                                .filter(word -> uses.getOrDefault(word, 0L) == 1)
-                                .count())
-                        .thenComparing(ConceptTotal::amount, Comparator.reverseOrder()))
+                        Collectors.toList()));
+        Map<String, Integer> uses = new HashMap<>();
+        groups.forEach((key, alike) -> key.words().forEach(it -> uses.merge(it, alike.size(), Integer::sum)));
+        return groups.entrySet().stream()
+                .map(it -> new Ranked(
+                        sum(it.getValue()),
+                        it.getKey().words().stream()
+                                .filter(word -> uses.getOrDefault(word, 0) == 1)
+                                .count()))
+                .sorted(Comparator.comparingLong(Ranked::uniqueWords)
+                        .thenComparing(it -> it.total().amount())
+                        .reversed())
+                .map(Ranked::total)
                 .toList();
     }
 
-    private static Stream<String> words(String concept) {
-        return Stream.of(NameNormaliser.of(concept.replaceAll("\\d", "")).split(" ", -1));
+    private static List<String> words(String concept) {
+        return List.of(NameNormaliser.of(concept.replaceAll("\\d", "")).split(" ", -1));
     }
 
     private static ConceptTotal sum(List<EntryValues> alike) {

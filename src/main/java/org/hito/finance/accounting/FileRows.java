@@ -101,8 +101,7 @@ final class FileRows {
         // "Saldo final" can be the concept of a last payment, and a firm can be called Total. Such a row has a type or
         // says more.
         boolean described = cells.side(line) != null
-                || (cells.text(line, AccountingField.VOUCHER).matches(".*[1-9].*")
-                        && !cells.thirdParty(line).isEmpty())
+                || (!cells.voucher(line).isEmpty() && !cells.thirdParty(line).isEmpty())
                 || DESCRIPTIONS.stream()
                         .map(it -> cells.text(line, it))
                         .anyMatch(it -> !it.isEmpty() && RowWording.of(it).isEmpty());

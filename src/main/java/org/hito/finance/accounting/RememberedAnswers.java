@@ -117,7 +117,7 @@ final class RememberedAnswers {
                         || it.equals(RowSelection.LEGS)
                         || mapping.schema().isPreviewAnswer(it))
                 .with(given));
-        AccountingSheet sheet = new AccountingSheet(answered.sheet(), (AccountingSchema) mapping.schema());
+        AccountingSheet sheet = ((AccountingSchema) mapping.schema()).content(answered.sheet());
         Map<String, String> rows = new HashMap<>();
         sheet.rows().all().forEach(row -> Optional.ofNullable(memory.get(ROW + row.hash()))
                 .ifPresent(it -> rows.put(RowDecision.key(answered.sheet(), row.number()), it)));

@@ -136,6 +136,12 @@ final class RowCells {
                 : text(line, AccountingField.THIRD_PARTY);
     }
 
+    /** Empty for a placeholder without a number, such as "0000". */
+    String voucher(Sheet.Line line) {
+        String written = text(line, AccountingField.VOUCHER);
+        return written.matches(".*[1-9].*") ? written : "";
+    }
+
     boolean saysYes(Sheet.Line line, AccountingField field) {
         return Boolean.TRUE.equals(YesNo.read(sheet.cell(line, field.name())).value());
     }

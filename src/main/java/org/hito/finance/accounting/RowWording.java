@@ -10,8 +10,9 @@ import org.hito.spreadsheet.table.Sheet;
 final class RowWording {
 
     /** Tells "Saldo a 30 de junio" from the payment "Saldo a proveedor". */
-    private static final String POINT_IN_TIME =
-            "(\\d|la fecha|hoy|dia|corte|cierre|fin|inicio|ene|feb|mar|abr|may|jun|jul|ago|sep|oct|nov|dic)\\w*";
+    private static final String POINT_IN_TIME = "(\\d\\w*|la fecha|hoy|dia|corte|cierre|fin(al(es|izar)?)?|inicios?"
+            + "|(ene(ro)?|feb(rero)?|mar(zo)?|abr(il)?|mayo?|jun(io)?|jul(io)?|ago(sto)?"
+            + "|sep(t|tiembre)?|oct(ubre)?|nov(iembre)?|dic(iembre)?)\\d*)";
 
     private static final Pattern TOTAL = Pattern.compile("((sub ?|gran |grand )?total(es|s)?|sumas?)\\b.*");
     private static final Pattern OPENING =

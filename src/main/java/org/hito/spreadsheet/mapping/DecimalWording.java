@@ -1,5 +1,6 @@
 package org.hito.spreadsheet.mapping;
 
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.hito.form.typed.DecimalSign;
@@ -10,7 +11,11 @@ import org.hito.form.typed.DecimalSign;
  */
 final class DecimalWording {
 
-    private static final Pattern NUMBER = Pattern.compile("(\\d{1,3})([.,])(\\d)");
+    private static final Pattern NUMBER =
+            Pattern.compile("(?<whole>\\d{1,3})(?<groups>(?:['’‘´` ]\\d{3})*+)(?<separator>[.,])\\d");
+    private static final List<String> MAGNITUDES =
+            List.of("import.reading.decimals", "import.reading.thousands", "import.reading.millions");
+    private static final int GROUP_LENGTH = "'000".length();
     private static final int LAST_WORD = 12;
 
     private DecimalWording() {}
@@ -24,14 +29,14 @@ final class DecimalWording {
         if (!number.find()) {
             return Message.text(exact);
         }
-        String key = number.group(2).equals(",") == (sign == DecimalSign.COMMA)
-                ? "import.reading.decimals"
-                : "import.reading.thousands";
-        int whole = Integer.parseInt(number.group(1));
-        int rounded = number.group(3).charAt(0) < '5' ? whole : whole + 1;
-        if (whole == 0) {
+        boolean decimals = number.group("separator").equals(",") == (sign == DecimalSign.COMMA);
+        int magnitude = number.group("groups").length() / GROUP_LENGTH + (decimals ? 0 : 1);
+        int whole = Integer.parseInt(number.group("whole"));
+        int rounded = example.charAt(number.end("whole") + 1) < '5' ? whole : whole + 1;
+        if (whole == 0 || magnitude >= MAGNITUDES.size()) {
             return Message.text(exact);
         }
+        String key = MAGNITUDES.get(magnitude);
         if (whole == 1) {
             return Message.of(key + ".one", exact);
         }

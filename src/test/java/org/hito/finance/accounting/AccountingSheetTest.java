@@ -313,4 +313,40 @@ class AccountingSheetTest {
         assertThat(OddRows.among(file.rows(), Set.of(2, 3)).map(it -> it.code() + it.rows()))
                 .containsExactly("TWO_VOUCHER_SERIES[2, 3]");
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Saldo a María,0/13",
+        "Saldo a Diana,0/13",
+        "Saldo a Findeter,0/13",
+        "Saldo al mayorista,0/13",
+        "Saldo a marzo,0/8",
+        "Saldo a mar31,0/8",
+        "Saldo al final del mes,0/8",
+        "Saldo a 31 de marzo,0/8"
+    })
+    void onlyAWholeWordDatesABalance(String concept, String expected) {
+        assertThat(booked(map("Fecha;Concepto;Valor\n14/03/2026;Taxi;-8\n31/03/2026;" + concept + ";-5", BANK)))
+                .isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Nota Crédito;50,Nota Débito;8",
+        "Nota Crédito;50,Nota Débito;-8",
+        "7001;50,7002;-8",
+        "Giro del convenio;50,Pago;-8"
+    })
+    void aTransactionColumnIsTheTypeOnlyIfItHoldsTypes(String receipt, String expense) {
+        assertThat(booked(map("Fecha;Transacción;Valor\n13/03/2026;" + receipt + "\n14/03/2026;" + expense, BANK)))
+                .isEqualTo("50/8");
+    }
+
+    @Test
+    void aMappingIsReadOnce() {
+        Mapping mapping = map(CENTRES, BANK);
+        AccountingSheet first = AccountingFiles.read(mapping).sheet();
+
+        assertThat(AccountingFiles.read(mapping).sheet()).isSameAs(first);
+    }
 }
