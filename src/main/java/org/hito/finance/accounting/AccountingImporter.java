@@ -19,10 +19,10 @@ import org.hito.platform.NotFound;
 import org.hito.platform.TaxId;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.ImportSchema;
-import org.hito.spreadsheet.mapping.Mapping;
+import org.hito.spreadsheet.upload.AnswerMemory;
 import org.hito.spreadsheet.upload.ImportProgress;
+import org.hito.spreadsheet.upload.Importer;
 import org.hito.spreadsheet.upload.Imports;
-import org.hito.spreadsheet.upload.RememberingImporter;
 import org.hito.spreadsheet.upload.Upload;
 import org.hito.spreadsheet.upload.UploadedFile;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +34,7 @@ import org.springframework.stereotype.Component;
  * steps. Any member of the initiative's team may import.
  */
 @Component
-public class AccountingImporter implements RememberingImporter {
+public class AccountingImporter implements Importer {
 
     static final String NAME = "accounting";
 
@@ -98,8 +98,8 @@ public class AccountingImporter implements RememberingImporter {
     }
 
     @Override
-    public Optional<Answers> recall(UUID scope, Mapping mapping) {
-        return memory.recall(scope, mapping);
+    public Optional<AnswerMemory> memory(@Nullable UUID scope) {
+        return Optional.of(mapping -> memory.recall(Objects.requireNonNull(scope), mapping));
     }
 
     public String previewPath(Upload upload) {
@@ -109,7 +109,7 @@ public class AccountingImporter implements RememberingImporter {
     /** For the API: stores a file whose columns and size are valid. */
     public Upload store(UUID initiative, UploadedFile file, Answers given, boolean remember) {
         Answers answers = remember
-                ? recall(initiative, imports.read(this, initiative, List.of(file), given))
+                ? memory.recall(initiative, imports.read(this, initiative, List.of(file), given))
                         .orElse(given)
                 : given;
         return imports.store(this, initiative, List.of(file), answers, (upload, task) -> {

@@ -1,5 +1,6 @@
 package org.hito.spreadsheet.upload;
 
+import java.util.Optional;
 import java.util.UUID;
 import org.hito.spreadsheet.mapping.ImportSchema;
 import org.jspecify.annotations.Nullable;
@@ -26,4 +27,9 @@ public interface Importer {
      * after each correction of the columns.
      */
     String preview(Upload upload, ImportProgress.Task progress);
+
+    /** The importer's own memory, for everybody who imports into the scope. Without one, each user's choice of columns is remembered. */
+    default Optional<AnswerMemory> memory(@Nullable UUID scope) {
+        return Optional.empty();
+    }
 }

@@ -12,9 +12,7 @@ import org.hito.spreadsheet.file.CellBudget;
 import org.hito.spreadsheet.file.ParsingMemory;
 import org.hito.spreadsheet.file.SheetReader;
 import org.hito.spreadsheet.mapping.Answers;
-import org.hito.spreadsheet.mapping.ImportField;
 import org.hito.spreadsheet.mapping.ImportSchema;
-import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.mapping.Mapping;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -84,14 +82,12 @@ public class Imports {
             if (proposed.singleSheet() && proposed.sheetNames().size() <= 1) {
                 proposed.sheet().sheet().mustHaveLines();
             }
-            Optional<Answers> remembered = importer instanceof RememberingImporter own
-                    ? own.recall(Objects.requireNonNull(scope), proposed)
-                    : layouts.find(importer, proposed);
+            AnswerMemory memory = memory(importer, scope);
+            Optional<Answers> remembered = memory.recall(proposed);
             Mapping mapping = remembered.map(proposed::with).orElse(proposed);
             boolean understood = mapping.settled()
                     && (remembered.isPresent()
-                            ? importer instanceof RememberingImporter
-                                    || sameNumberColumns(proposed.sheet(), mapping.sheet())
+                            ? !memory.needsReview(proposed, mapping)
                             : mapping.sheets().stream()
                                     .allMatch(it -> it.unusedColumns().isEmpty()));
             Upload upload = new Upload(UUID.randomUUID(), scope, files, mapping);
@@ -102,11 +98,8 @@ public class Imports {
         }
     }
 
-    /** Files with the headings "Date" and "Value" may hold different series, so a remembered number column is shown again. */
-    private static boolean sameNumberColumns(MappedSheet proposed, MappedSheet remembered) {
-        return proposed.target().fields().stream()
-                .filter(it -> it.type() == ImportField.Type.NUMBER)
-                .allMatch(it -> proposed.columns(it.key()).equals(remembered.columns(it.key())));
+    private AnswerMemory memory(Importer importer, @Nullable UUID scope) {
+        return importer.memory(scope).orElseGet(() -> layouts.of(importer));
     }
 
     /** Parses one of the current user's uploads again, with the answers of its latest preview. */
@@ -136,9 +129,7 @@ public class Imports {
         try (ImportProgress.Task task = progress.begin(upload.fileName())) {
             return inTransaction(() -> {
                 store.update(upload);
-                if (!(importer instanceof RememberingImporter)) {
-                    layouts.remember(importer, upload.mapping());
-                }
+                memory(importer, upload.scope()).previewed(upload.mapping());
                 return importer.preview(upload, task);
             });
         }

@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import org.hito.platform.CurrentUser;
 import org.hito.spreadsheet.mapping.Answers;
+import org.hito.spreadsheet.mapping.ImportField;
+import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.mapping.Mapping;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -26,8 +28,34 @@ class RememberedLayouts {
         this.currentUser = currentUser;
     }
 
+    AnswerMemory of(Importer importer) {
+        return new AnswerMemory() {
+            @Override
+            public Optional<Answers> recall(Mapping proposed) {
+                return find(importer, proposed);
+            }
+
+            @Override
+            public boolean needsReview(Mapping proposed, Mapping recalled) {
+                return !sameNumberColumns(proposed.sheet(), recalled.sheet());
+            }
+
+            @Override
+            public void previewed(Mapping mapping) {
+                remember(importer, mapping);
+            }
+        };
+    }
+
+    /** Files with the headings "Date" and "Value" may hold different series, so a remembered number column is shown again. */
+    private static boolean sameNumberColumns(MappedSheet proposed, MappedSheet remembered) {
+        return proposed.target().fields().stream()
+                .filter(it -> it.type() == ImportField.Type.NUMBER)
+                .allMatch(it -> proposed.columns(it.key()).equals(remembered.columns(it.key())));
+    }
+
     /** Ignores a layout with a field that the importer no longer offers. */
-    Optional<Answers> find(Importer importer, Mapping mapping) {
+    private Optional<Answers> find(Importer importer, Mapping mapping) {
         return key(mapping)
                 .flatMap(key -> jdbc.sql(
                                 "SELECT answers FROM spreadsheet_layout WHERE person = ? AND importer = ? AND headings = ?")
@@ -39,7 +67,7 @@ class RememberedLayouts {
                                 || mapping.sheet().target().field(it).isPresent()));
     }
 
-    void remember(Importer importer, Mapping mapping) {
+    private void remember(Importer importer, Mapping mapping) {
         key(mapping).ifPresent(key -> jdbc.sql(
                         """
                         INSERT INTO spreadsheet_layout (person, importer, headings, answers) VALUES (?, ?, ?, ?)
