@@ -51,6 +51,11 @@ public record FormValue(
                 .collect(Collectors.joining(", "));
     }
 
+    /** Replaces each section with its values. */
+    public static Stream<FormValue> flatten(List<FormValue> values) {
+        return values.stream().flatMap(it -> it.kind == Kind.SECTION ? flatten(it.inside) : Stream.of(it));
+    }
+
     static FormValue ofText(FormField field, Kind kind, String text) {
         return new FormValue(
                 field.path(), field.label(), kind, text, List.of(), List.of(), List.of(), List.of(), List.of());

@@ -11,6 +11,8 @@ public final class NameNormaliser {
 
     private static final Pattern BETWEEN_WORDS = Pattern.compile("[^\\p{L}\\p{N}]+");
 
+    private static final Pattern SPACE_OR_COMMA = Pattern.compile("[\\s,]+");
+
     private NameNormaliser() {}
 
     /** Returns the name in lower case, with single spaces between words. */
@@ -26,5 +28,21 @@ public final class NameNormaliser {
         String plain = of(name);
         String bare = plain.replaceFirst(LEGAL_FORM, "");
         return bare.isEmpty() ? plain : bare;
+    }
+
+    /** For search input, whose punctuation must still match: "I+D Andina S.A.S." gives "i+d andina". */
+    public static String typedWithoutLegalForm(String typed) {
+        String plain = SearchPatterns.plain(typed);
+        // LEGAL_FORM must equal a function of the database, which knows "BIC" only without dots.
+        String bare = withoutLegalForm(of(plain).replace(" b i c", " bic"));
+        return bare.equals(of(plain))
+                ? plain
+                : SPACE_OR_COMMA
+                        .matcher(plain)
+                        .results()
+                        .map(it -> plain.substring(0, it.start()))
+                        .filter(it -> of(it).equals(bare))
+                        .findFirst()
+                        .orElse(plain);
     }
 }

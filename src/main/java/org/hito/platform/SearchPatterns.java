@@ -20,15 +20,7 @@ public final class SearchPatterns {
     private static final Pattern TRIGRAM = Pattern.compile("[\\p{L}\\p{N}]{3}");
     private static final Pattern ACCENT = Pattern.compile("\\p{M}");
 
-    private static final Pattern LEGAL_FORM = Pattern.compile(
-            "(?<=[^\\s,])([\\s,]+(s[. ]*a([. ]*s)?|e[. ]*s[. ]*p|e[. ]*u|b[. ]*i[. ]*c|ltda|limitada)\\.?)+$");
-
     private SearchPatterns() {}
-
-    /** Removes the legal form after a firm's name, because people write it in many ways: "Andina S.A.S." gives "andina". */
-    public static String withoutLegalForm(String typed) {
-        return LEGAL_FORM.matcher(plain(typed)).replaceFirst("");
-    }
 
     /** Returns one {@code LIKE} pattern per word. All of them must match. */
     public static String[] patterns(String typed) {

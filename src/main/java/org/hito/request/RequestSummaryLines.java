@@ -6,7 +6,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.hito.form.FormValue;
 import org.hito.workflow.task.DoneStep;
 
@@ -27,7 +26,7 @@ final class RequestSummaryLines {
     static List<String> of(DoneStep startForm, List<DoneStep> steps) {
         List<String> lines = new ArrayList<>();
         int others = 0;
-        for (FormValue value : flatten(startForm.values()).toList()) {
+        for (FormValue value : FormValue.flatten(startForm.values()).toList()) {
             for (String line : DoneStep.pairs(value).toList()) {
                 if (value.kind() == FormValue.Kind.NUMBER || ++others <= MAX_OTHER_ANSWERS) {
                     lines.add(oneLine(line));
@@ -42,20 +41,15 @@ final class RequestSummaryLines {
         Map<String, String> figures = new LinkedHashMap<>();
         steps.stream()
                 .sorted(Comparator.comparing(DoneStep::at))
-                .flatMap(it -> flatten(it.values()))
+                .flatMap(it -> FormValue.flatten(it.values()))
                 .filter(it -> it.kind() == FormValue.Kind.NUMBER)
                 .forEach(it -> DoneStep.pairs(it).forEach(line -> figures.put(it.path(), oneLine(line))));
-        flatten(startForm.values()).forEach(it -> figures.remove(it.path()));
+        FormValue.flatten(startForm.values()).forEach(it -> figures.remove(it.path()));
         return figures.values();
     }
 
     /** So that typed text cannot pass for a line that Hito wrote. */
     static String oneLine(String text) {
         return RequestSubject.shortened(text.replaceAll("\\s+", " "), MAX_LENGTH);
-    }
-
-    private static Stream<FormValue> flatten(List<FormValue> values) {
-        return values.stream()
-                .flatMap(it -> it.kind() == FormValue.Kind.SECTION ? flatten(it.inside()) : Stream.of(it));
     }
 }

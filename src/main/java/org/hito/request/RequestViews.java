@@ -152,10 +152,6 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
     }
 
     public List<RequestSummary> summaries(List<Request> found) {
-        Locale locale = LocaleContextHolder.getLocale();
-        Map<UUID, PersonView> requesters =
-                people.all(found.stream().map(Request::requester).toList());
-        Map<UUID, RequestHolders.Holders> waiting = holders.of(found);
         var owners = initiatives.all(
                 found.stream().map(Request::initiative).distinct().toList());
         Map<UUID, String> names = owners.stream().collect(Collectors.toMap(Initiative::id, Initiative::name));
@@ -164,6 +160,15 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
                 .filter(it -> sights.get(it.initiative()) == InitiativeAccess.Sight.AUDIT
                         || sights.get(it.initiative()) == InitiativeAccess.Sight.TEAM)
                 .toList());
+        return summaries(found, names, asked);
+    }
+
+    private List<RequestSummary> summaries(
+            List<Request> found, Map<UUID, String> names, Map<UUID, RequestedAmount> asked) {
+        Locale locale = LocaleContextHolder.getLocale();
+        Map<UUID, PersonView> requesters =
+                people.all(found.stream().map(Request::requester).toList());
+        Map<UUID, RequestHolders.Holders> waiting = holders.of(found);
         return found.stream()
                 .map(it -> {
                     RequestedAmount amount = asked.get(it.id());
@@ -198,7 +203,8 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
     public RequestDetail view(Request request) {
         boolean follows = requests.follows(request);
         List<RequestVotes.Vote> shown = follows ? votes.of(request.id()) : votes.readable(request.id());
-        RequestSummary summary = summaries(List.of(request)).get(0);
+        // The detail has neither the name of the initiative nor an amount.
+        RequestSummary summary = summaries(List.of(request), Map.of(), Map.of()).get(0);
         return new RequestDetail(
                 summary.id(),
                 summary.reference(),

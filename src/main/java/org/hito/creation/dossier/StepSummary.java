@@ -15,7 +15,8 @@ final class StepSummary {
 
     /** The start of the first written answer, and then a line with the first figures and the sizes of the tables. */
     static List<String> of(List<FormValue> values) {
-        List<FormValue> answers = flatten(values).filter(it -> !it.empty()).toList();
+        List<FormValue> answers =
+                FormValue.flatten(values).filter(it -> !it.empty()).toList();
         String lead = answers.stream()
                 .filter(it -> it.kind() == FormValue.Kind.PROSE)
                 .findFirst()
@@ -44,10 +45,5 @@ final class StepSummary {
             text = text.substring(0, space > 0 ? space : MAX_LENGTH) + "…";
         }
         return value.label() + (value.label().endsWith("?") ? " " : ": ") + text;
-    }
-
-    private static Stream<FormValue> flatten(List<FormValue> values) {
-        return values.stream()
-                .flatMap(it -> it.kind() == FormValue.Kind.SECTION ? flatten(it.inside()) : Stream.of(it));
     }
 }

@@ -6,6 +6,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.hito.finance.contribution.ContributionSource;
 import org.hito.finance.contribution.ContributionStatus;
@@ -124,25 +125,12 @@ record BringInInitiativeForm(
     /** The milestones that were decided before the import, in order. */
     List<PassedMilestone> passed() {
         return Stream.of(
-                        passed(Phase.MOBILISATION, decidedM1, decidedByM1, minutesM1),
-                        passed(Phase.STRATEGY, decidedM2, decidedByM2, minutesM2),
-                        passed(Phase.STRUCTURING, decidedM3, decidedByM3, minutesM3),
-                        passed(Phase.IMPLEMENTATION, decidedM4, decidedByM4, minutesM4))
-                .flatMap(Stream::ofNullable)
+                        PassedMilestone.of(Phase.MOBILISATION, decidedM1, decidedByM1, minutesM1, undocumented),
+                        PassedMilestone.of(Phase.STRATEGY, decidedM2, decidedByM2, minutesM2, undocumented),
+                        PassedMilestone.of(Phase.STRUCTURING, decidedM3, decidedByM3, minutesM3, undocumented),
+                        PassedMilestone.of(Phase.IMPLEMENTATION, decidedM4, decidedByM4, minutesM4, undocumented))
+                .flatMap(Optional::stream)
                 .toList();
-    }
-
-    private @Nullable PassedMilestone passed(
-            Phase phase, @Nullable LocalDate day, @Nullable String by, @Nullable String minutes) {
-        return day == null
-                ? null
-                : new PassedMilestone(
-                        phase,
-                        day,
-                        Objects.requireNonNull(by).strip(),
-                        minutes,
-                        List.of(),
-                        Boolean.TRUE.equals(undocumented) && phase != Phase.IMPLEMENTATION);
     }
 
     /** The planned dates of the future milestones. */

@@ -1,10 +1,8 @@
 package org.hito.creation.importing;
 
 import java.time.LocalDate;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Phase;
@@ -39,26 +37,13 @@ record CorrectArrivalForm(
 
     /** The milestones that were decided before the import, in order; their minutes are stored separately. */
     List<PassedMilestone> passed() {
-        Map<Phase, PassedMilestone> passed = new LinkedHashMap<>();
-        add(passed, Phase.MOBILISATION, decidedM1, decidedByM1);
-        add(passed, Phase.STRATEGY, decidedM2, decidedByM2);
-        add(passed, Phase.STRUCTURING, decidedM3, decidedByM3);
-        add(passed, Phase.IMPLEMENTATION, decidedM4, decidedByM4);
-        return List.copyOf(passed.values());
-    }
-
-    private void add(Map<Phase, PassedMilestone> passed, Phase phase, @Nullable LocalDate day, @Nullable String by) {
-        if (day != null) {
-            passed.put(
-                    phase,
-                    new PassedMilestone(
-                            phase,
-                            day,
-                            Objects.requireNonNull(by).strip(),
-                            null,
-                            List.of(),
-                            Boolean.TRUE.equals(undocumented) && phase != Phase.IMPLEMENTATION));
-        }
+        return Stream.of(
+                        PassedMilestone.of(Phase.MOBILISATION, decidedM1, decidedByM1, null, undocumented),
+                        PassedMilestone.of(Phase.STRATEGY, decidedM2, decidedByM2, null, undocumented),
+                        PassedMilestone.of(Phase.STRUCTURING, decidedM3, decidedByM3, null, undocumented),
+                        PassedMilestone.of(Phase.IMPLEMENTATION, decidedM4, decidedByM4, null, undocumented))
+                .flatMap(Optional::stream)
+                .toList();
     }
 
     /** One date per milestone, in order: from this form, or else as planned. */

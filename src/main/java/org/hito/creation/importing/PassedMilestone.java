@@ -2,6 +2,8 @@ package org.hito.creation.importing;
 
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditStream;
@@ -24,6 +26,23 @@ public record PassedMilestone(
         @Nullable String minutes,
         List<String> files,
         boolean undocumented) {
+
+    /** From the answers of a form; empty without a day. The fourth milestone is always documented. */
+    static Optional<PassedMilestone> of(
+            Phase phase,
+            @Nullable LocalDate day,
+            @Nullable String by,
+            @Nullable String minutes,
+            @Nullable Boolean undocumented) {
+        return Optional.ofNullable(day)
+                .map(it -> new PassedMilestone(
+                        phase,
+                        it,
+                        Objects.requireNonNull(by).strip(),
+                        minutes,
+                        List.of(),
+                        Boolean.TRUE.equals(undocumented) && phase != Phase.IMPLEMENTATION));
+    }
 
     /** Returns its audit entry for the imported initiative. */
     AuditEntry entry(UUID initiative) {

@@ -68,6 +68,10 @@ public record ExecutiveSummary(
         return BudgetLineTotal.sum(lines.stream().flatMap(it -> fundsOf(it).budgetLines().stream()));
     }
 
+    public boolean mayWithhold() {
+        return BudgetLineTotal.mayWithhold(budgetLines());
+    }
+
     public boolean hasMovedDates() {
         return lines.stream().anyMatch(it -> !it.health().rescheduled().isEmpty());
     }

@@ -14,6 +14,7 @@ import org.hito.council.round.Round;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeList;
 import org.hito.platform.CommunityCalendar;
+import org.hito.platform.NameNormaliser;
 import org.hito.platform.SearchPatterns;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -97,7 +98,7 @@ public class GlobalSearch {
     /** "Andina SAS" also finds "Andina S.A.S.", unless an organisation is written as it was typed. */
     private Results inAnyLegalForm(String text, String only, int limit) {
         Results exact = asTyped(text, only, limit);
-        String name = SearchPatterns.withoutLegalForm(text);
+        String name = NameNormaliser.typedWithoutLegalForm(text);
         boolean found = exact.groups().stream().anyMatch(it -> it.type().equals("organisation"));
         return found || name.equals(SearchPatterns.plain(text)) ? exact : asTyped(name, only, limit);
     }

@@ -80,6 +80,10 @@ public record FundingPeriod(
                         year, all, pledges.stream().filter(it -> it.late(today)).toList(), movements));
     }
 
+    public boolean mayWithhold() {
+        return BudgetLineTotal.mayWithhold(budgetLines);
+    }
+
     public Optional<PeriodCash> cashOf(String currency, boolean projects) {
         return cash.stream()
                 .filter(it -> it.currency().equals(currency) && it.projects() == projects)

@@ -3,6 +3,7 @@ package org.hito.organisation.register;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.platform.NameNormaliser;
 import org.hito.platform.SearchPatterns;
 import org.hito.platform.TaxId;
 import org.hito.platform.list.SortKey;
@@ -25,7 +26,7 @@ class OrganisationList {
 
     SqlSource<Organisation> source(OrganisationFilter filter) {
         String digits = filter.text().replaceAll("[.\\s-]", "");
-        String name = ClusterParticipant.normalised(SearchPatterns.withoutLegalForm(filter.text()));
+        String name = ClusterParticipant.normalised(NameNormaliser.typedWithoutLegalForm(filter.text()));
         String longest = SearchPatterns.longest(name);
         return SqlSource.of(
                         jdbc,

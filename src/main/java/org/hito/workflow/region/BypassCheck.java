@@ -38,8 +38,8 @@ final class BypassCheck {
     /** At most one notice for each step. */
     static List<ModelFault> of(String file, ProcessReviews reviews) {
         BypassCheck check = new BypassCheck(file, reviews);
-        IneffectiveDecisions decisions = new IneffectiveDecisions(file, reviews);
-        LimitCheck limits = new LimitCheck(file, reviews);
+        IneffectiveDecisions decisions = new IneffectiveDecisions(file, reviews, check.paths);
+        LimitCheck limits = new LimitCheck(file, reviews, check.paths);
         return Stream.concat(
                         reviews.steps().stream()
                                 .flatMap(it -> check

@@ -22,12 +22,12 @@ final class IneffectiveDecisions {
     private final ForwardOrder order;
     private final ProcessPaths paths;
 
-    IneffectiveDecisions(String file, ProcessReviews reviews) {
+    IneffectiveDecisions(String file, ProcessReviews reviews, ProcessPaths paths) {
         this.file = file;
         this.reviews = reviews;
         this.index = reviews.index();
         this.order = reviews.order();
-        this.paths = new ProcessPaths(file, reviews);
+        this.paths = paths;
     }
 
     /** With {@code any(verdict == 'NO')}, members who leave the question empty count as if they had approved. */

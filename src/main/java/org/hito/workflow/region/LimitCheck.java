@@ -27,11 +27,11 @@ final class LimitCheck {
     private final FlowIndex index;
     private final ProcessPaths paths;
 
-    LimitCheck(String file, ProcessReviews reviews) {
+    LimitCheck(String file, ProcessReviews reviews, ProcessPaths paths) {
         this.file = file;
         this.reviews = reviews;
         this.index = reviews.index();
-        this.paths = new ProcessPaths(file, reviews);
+        this.paths = paths;
     }
 
     Optional<ModelFault> of(Node gateway) {
