@@ -98,6 +98,11 @@ public class CloseSession
     }
 
     @Override
+    public String title(SessionContext context) {
+        return sessions.title(context);
+    }
+
+    @Override
     public String page(SessionContext context) {
         return sessions.page(context);
     }

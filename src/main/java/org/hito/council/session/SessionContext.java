@@ -6,6 +6,9 @@ import org.hito.command.Target;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
+import org.hito.platform.web.DateFormatter;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
 /**
@@ -48,9 +51,13 @@ public record SessionContext(Session session, SessionRoles standing) {
     public static class Loader implements SubjectLoader<SessionContext> {
 
         private final SessionAccess access;
+        private final DateFormatter dateFormatter;
+        private final MessageSource texts;
 
-        Loader(SessionAccess access) {
+        Loader(SessionAccess access, DateFormatter dateFormatter, MessageSource texts) {
             this.access = access;
+            this.dateFormatter = dateFormatter;
+            this.texts = texts;
         }
 
         @Override
@@ -61,6 +68,14 @@ public record SessionContext(Session session, SessionRoles standing) {
         @Override
         public SessionContext lock(Target target) {
             return access.lockContext(SessionId.of(target).id());
+        }
+
+        @Override
+        public String title(SessionContext context) {
+            return texts.getMessage(
+                    "council.session.of",
+                    new Object[] {dateFormatter.day(context.session().planned())},
+                    LocaleContextHolder.getLocale());
         }
 
         @Override

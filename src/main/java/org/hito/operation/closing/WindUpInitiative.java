@@ -63,7 +63,7 @@ public class WindUpInitiative {
     @Transactional(propagation = Propagation.MANDATORY)
     public void execute(UUID year, List<ItemOutcome> decided, String farewell) {
         UUID initiative = work.end(year).initiative();
-        rounds.lockOpen(initiative);
+        rounds.lockSessionsAndRounds(initiative);
         decided.forEach(it -> settled.settle(initiative, it.things(), it.money(), it.how()));
         Instant now = clock.instant();
         initiatives.change(initiative, it -> {

@@ -2,6 +2,7 @@ package org.hito.council.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.groups.Tuple.tuple;
+import static org.awaitility.Awaitility.await;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 
@@ -9,6 +10,7 @@ import com.jayway.jsonpath.JsonPath;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.hito.audit.Difference;
 import org.hito.audit.RecordCheck;
 import org.hito.council.round.CouncilScene;
@@ -25,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.MockMvc;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** Tests what is shown for a matter that was left undecided by its session or past its date. */
 @HitoTest
@@ -55,6 +58,9 @@ class PassedByTest {
 
     @Autowired
     As as;
+
+    @Autowired
+    TransactionTemplate transaction;
 
     @Test
     void ballotsCarriedOverFromASessionMatchTheAuditLog() {
@@ -103,6 +109,48 @@ class PassedByTest {
                 .containsExactly("LEFT_OUT");
         assertThat(agenda).doesNotContain("Nadie la sostiene");
         assertThat(differences(council)).isEmpty();
+    }
+
+    @Test
+    void closingWaitsForASessionBeforeItLocksTheRounds() {
+        Before council = scene.council(3);
+        String session = client.convened(scene.secretary(council), council.body());
+        UUID round = scene.last(council).id();
+
+        CompletableFuture<Void> closing = transaction.execute(status -> {
+            jdbc.sql("SELECT id FROM council_session WHERE id = ?::uuid FOR UPDATE")
+                    .param(client.id(session))
+                    .query(row -> {});
+            CompletableFuture<Void> started = CompletableFuture.runAsync(() -> client.ok(
+                    council.director(),
+                    post("/api/initiatives/" + council.initiative() + "/withdraw"),
+                    "{\"grounds\":\"Nadie la sostiene\"}"));
+            await().pollInSameThread().atMost(Duration.ofMinutes(1)).until(this::blocksAnotherTransaction);
+            assertThat(jdbc.sql("SELECT id FROM council_round WHERE id = ? FOR UPDATE SKIP LOCKED")
+                            .param(round)
+                            .query(UUID.class)
+                            .list())
+                    .as("the round, which a change of the session locks next")
+                    .containsExactly(round);
+            return started;
+        });
+
+        assertThat(closing).succeedsWithin(Duration.ofMinutes(1));
+    }
+
+    @Test
+    void confirmationsNameTheSession() {
+        Before council = scene.council(3);
+        UUID secretary = scene.secretary(council);
+        String session = "/sessions/" + client.id(client.convened(secretary, council.body()));
+
+        for (String action : List.of("/cancel", "/close")) {
+            assertThat(Answer.of(
+                            mvc,
+                            200,
+                            post(session + action).param("_confirmed", "").with(as.visitor(secretary))))
+                    .contains("id=\"confirmation\"", "Sesión del ");
+        }
     }
 
     @Test
@@ -169,5 +217,12 @@ class PassedByTest {
 
     private String page(UUID reader, String path) {
         return Answer.of(mvc, 200, get(path).with(as.visitor(reader)));
+    }
+
+    private boolean blocksAnotherTransaction() {
+        return jdbc.sql(
+                        "SELECT count(*) > 0 FROM pg_locks WHERE NOT granted AND pg_backend_pid() = ANY (pg_blocking_pids(pid))")
+                .query(Boolean.class)
+                .single();
     }
 }
