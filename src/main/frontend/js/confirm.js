@@ -7,7 +7,8 @@ document.addEventListener("submit", async (event) => {
   }
   event.preventDefault();
   event.stopImmediatePropagation();
-  if (await agreed(question)) {
+  const subject = event.target.dataset.confirmSubject ?? document.querySelector("main h1")?.textContent;
+  if (await agreed(question, subject)) {
     sure.add(event.target);
     // The dialog has asked, so the server does not show its confirmation page.
     const answer = Object.assign(document.createElement("input"), { type: "hidden", name: "_confirmed", value: "true" });
@@ -17,8 +18,9 @@ document.addEventListener("submit", async (event) => {
   }
 }, true);
 
-export function agreed(question) {
+export function agreed(question, subject = "") {
   const dialog = document.getElementById("ask");
+  Object.assign(dialog.querySelector("#ask-subject"), { textContent: subject, hidden: !subject });
   dialog.querySelector("#ask-text").textContent = question;
   dialog.returnValue = "no";
   dialog.showModal();

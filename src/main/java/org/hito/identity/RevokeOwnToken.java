@@ -11,6 +11,7 @@ import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
 import org.hito.platform.web.ApiSubject;
 import org.hito.platform.web.ApiTag;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 
 /** Revokes one of the current user's API tokens. */
@@ -38,6 +39,11 @@ class RevokeOwnToken implements ButtonCommand<UUID, None>, SubjectLoader<UUID> {
     @Override
     public UUID find(Target target) {
         return target.id("problem.token-not-found");
+    }
+
+    @Override
+    public @Nullable String title(UUID token) {
+        return tokens.label(currentUser.person(), token).orElse(null);
     }
 
     @Override

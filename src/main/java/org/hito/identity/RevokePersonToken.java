@@ -11,6 +11,7 @@ import org.hito.command.Target;
 import org.hito.platform.Permission;
 import org.hito.platform.web.ApiSubject;
 import org.hito.platform.web.ApiTag;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 
 /** Revokes another person's API token. */
@@ -48,6 +49,11 @@ class RevokePersonToken
                     default -> "/people/" + person;
                 };
         return new Token(person, target.id("token", "problem.token-not-found"), back);
+    }
+
+    @Override
+    public @Nullable String title(Token token) {
+        return tokens.label(token.person, token.id).orElse(null);
     }
 
     @Override

@@ -161,6 +161,11 @@ public class Tokens {
         return valid("AND t.person = :person ORDER BY t.created_at DESC, t.id", Map.of("person", person));
     }
 
+    /** Empty unless the token belongs to this person. */
+    Optional<String> label(UUID person, UUID id) {
+        return of(person).stream().filter(it -> it.id().equals(id)).findFirst().map(TokenSummary::label);
+    }
+
     /** Empty if the token has expired or was revoked. */
     public Optional<TokenSummary> find(UUID id) {
         return valid("AND t.id = :id", Map.of("id", id)).stream().findFirst();

@@ -72,6 +72,7 @@ class SessionInBrowserIT {
             secretary.mustBeSound();
             secretary.tap("form[action$='/items/2/count'] button");
             secretary.tap("form[action$='/close'] button");
+            assertThat(secretary.page.innerText("#ask-subject")).startsWith("Session of");
             secretary.tap("#ask button[value=yes]");
             assertThat(secretary.text()).contains("Approved");
 

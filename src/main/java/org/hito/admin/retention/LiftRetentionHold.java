@@ -45,6 +45,15 @@ class LiftRetentionHold implements InputCommand<UUID, LiftRetentionHold.Lifting,
     }
 
     @Override
+    public @Nullable String title(UUID hold) {
+        return holds.all().stream()
+                .filter(it -> it.id().equals(hold))
+                .findFirst()
+                .map(it -> it.grounds())
+                .orElse(null);
+    }
+
+    @Override
     public String page(UUID hold) {
         return "/retention";
     }

@@ -5,6 +5,7 @@ import org.hito.command.Target;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
+import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
 /**
@@ -55,6 +56,13 @@ public record MinutesContext(Minutes minutes, MinutesSignerRoles standing, Targe
         @Override
         public MinutesContext lock(Target target) {
             return of(access.lock(target.id("problem.not-found")), target);
+        }
+
+        @Override
+        public String title(MinutesContext context) {
+            return context.minutes()
+                    .in(LocaleContextHolder.getLocale().getLanguage())
+                    .title();
         }
 
         @Override

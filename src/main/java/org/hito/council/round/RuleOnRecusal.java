@@ -15,6 +15,7 @@ import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The command with which the chair upholds or dismisses, with reasons, a claim that a council member has a conflict of
@@ -68,6 +69,11 @@ public class RuleOnRecusal
     @Override
     public ClaimOnRound lock(Target target) {
         return new ClaimOnRound(standings.lock(target), Ids.of(target.text("claim")));
+    }
+
+    @Override
+    public @Nullable String title(ClaimOnRound subject) {
+        return standings.title(subject.context());
     }
 
     @Override

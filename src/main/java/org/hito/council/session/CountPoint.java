@@ -7,6 +7,7 @@ import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
+import org.hito.council.item.ItemTitles;
 import org.hito.council.round.AgendaVoteTransfers;
 import org.hito.council.round.RollSeat;
 import org.hito.council.round.Round;
@@ -40,6 +41,7 @@ public class CountPoint implements ButtonCommand<PointContext, None>, SubjectLoa
     private final SessionAuditWriter auditLog;
     private final AgendaVoteTransfers items;
     private final PointContext.Loader points;
+    private final ItemTitles titles;
 
     CountPoint(
             SessionAccess access,
@@ -48,7 +50,8 @@ public class CountPoint implements ButtonCommand<PointContext, None>, SubjectLoa
             SessionProcess token,
             SessionAuditWriter auditLog,
             AgendaVoteTransfers items,
-            PointContext.Loader points) {
+            PointContext.Loader points,
+            ItemTitles titles) {
         this.access = access;
         this.rounds = rounds;
         this.writer = writer;
@@ -56,6 +59,7 @@ public class CountPoint implements ButtonCommand<PointContext, None>, SubjectLoa
         this.auditLog = auditLog;
         this.items = items;
         this.points = points;
+        this.titles = titles;
     }
 
     @Override
@@ -97,6 +101,11 @@ public class CountPoint implements ButtonCommand<PointContext, None>, SubjectLoa
             rounds.lock(point.round());
         }
         return new PointContext(access.context(session), point);
+    }
+
+    @Override
+    public String title(PointContext context) {
+        return titles.say(context.point().title());
     }
 
     @Override

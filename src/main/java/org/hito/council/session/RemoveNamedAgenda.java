@@ -54,6 +54,11 @@ class RemoveNamedAgenda
     }
 
     @Override
+    public String title(Selection selection) {
+        return agendas.get(selection.body().id(), selection.agenda()).name();
+    }
+
+    @Override
     public String page(Selection selection) {
         return "/bodies/" + selection.body().id() + "/sessions/new";
     }

@@ -1,6 +1,7 @@
 package org.hito.firms.portal;
 
 import java.util.List;
+import java.util.stream.Collectors;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.Irreversible;
@@ -12,6 +13,8 @@ import org.hito.organisation.contact.ContactPurpose;
 import org.hito.organisation.contact.ReachableContacts;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
 
 /** A signed-in contact withdraws their consent. Their account ends with the consent under which it was opened. */
 @OpenToFirms
@@ -32,10 +35,12 @@ class WithdrawOwnConsent
 
     private final OwnFirm firm;
     private final ReachableContacts contacts;
+    private final MessageSource texts;
 
-    WithdrawOwnConsent(OwnFirm firm, ReachableContacts contacts) {
+    WithdrawOwnConsent(OwnFirm firm, ReachableContacts contacts, MessageSource texts) {
         this.firm = firm;
         this.contacts = contacts;
+        this.texts = texts;
     }
 
     @Override
@@ -48,6 +53,14 @@ class WithdrawOwnConsent
             throw new NotFound("problem.not-found");
         }
         return new Selection(consents);
+    }
+
+    @Override
+    public String title(Selection selection) {
+        return selection.consents().stream()
+                .map(it -> texts.getMessage("ContactPurpose." + it.purpose(), null, LocaleContextHolder.getLocale()))
+                .distinct()
+                .collect(Collectors.joining(" · "));
     }
 
     @Override

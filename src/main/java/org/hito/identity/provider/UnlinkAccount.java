@@ -18,6 +18,7 @@ import org.hito.platform.CurrentUser;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 
 /** Unlinks an account at an identity provider and removes the roles that came with it. The only way to sign in cannot be unlinked. */
@@ -55,6 +56,15 @@ class UnlinkAccount implements ButtonCommand<UUID, None>, SubjectLoader<UUID> {
     @Override
     public UUID find(Target target) {
         return target.id("problem.account-not-found");
+    }
+
+    @Override
+    public @Nullable String title(UUID id) {
+        return accounts.of(currentUser.person()).stream()
+                .filter(it -> it.id().equals(id))
+                .findFirst()
+                .map(it -> identityProviders.name(it.provider()) + " · " + it.label())
+                .orElse(null);
     }
 
     @Override

@@ -69,6 +69,11 @@ class SignWithAccount
     }
 
     @Override
+    public String title(Member member) {
+        return initiatives.get(member.initiative()).name();
+    }
+
+    @Override
     public String page(Member member) {
         return "/initiatives/" + member.initiative() + "/agreement";
     }

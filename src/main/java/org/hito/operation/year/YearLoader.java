@@ -2,6 +2,8 @@ package org.hito.operation.year;
 
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
 /** Loads an operating year for a command, by its initiative and number. */
@@ -10,10 +12,12 @@ class YearLoader implements SubjectLoader<OperatingYear> {
 
     private final VisibleYears years;
     private final OperatingYearRepository repository;
+    private final MessageSource texts;
 
-    YearLoader(VisibleYears years, OperatingYearRepository repository) {
+    YearLoader(VisibleYears years, OperatingYearRepository repository, MessageSource texts) {
         this.years = years;
         this.repository = repository;
+        this.texts = texts;
     }
 
     @Override
@@ -24,6 +28,12 @@ class YearLoader implements SubjectLoader<OperatingYear> {
     @Override
     public OperatingYear lock(Target target) {
         return repository.lock(find(target).id());
+    }
+
+    @Override
+    public String title(OperatingYear year) {
+        return texts.getMessage(
+                "operation.year", new Object[] {String.valueOf(year.number())}, LocaleContextHolder.getLocale());
     }
 
     @Override

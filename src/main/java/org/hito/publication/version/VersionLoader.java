@@ -3,6 +3,8 @@ package org.hito.publication.version;
 import java.util.UUID;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
 /** Loads the version of a public page that a command acts on. */
@@ -11,10 +13,12 @@ class VersionLoader implements SubjectLoader<PageVersion> {
 
     private final PageVersions pageVersions;
     private final VersionTable table;
+    private final MessageSource texts;
 
-    VersionLoader(PageVersions pageVersions, VersionTable table) {
+    VersionLoader(PageVersions pageVersions, VersionTable table, MessageSource texts) {
         this.pageVersions = pageVersions;
         this.table = table;
+        this.texts = texts;
     }
 
     @Override
@@ -27,6 +31,14 @@ class VersionLoader implements SubjectLoader<PageVersion> {
     public PageVersion lock(Target target) {
         table.lock(pageVersions.readable(initiative(target)).id());
         return find(target);
+    }
+
+    @Override
+    public String title(PageVersion version) {
+        return texts.getMessage(
+                "publication.version",
+                new Object[] {String.valueOf(version.number())},
+                LocaleContextHolder.getLocale());
     }
 
     @Override

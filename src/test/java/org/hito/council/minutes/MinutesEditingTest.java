@@ -257,6 +257,11 @@ class MinutesEditingTest {
                         "Aprobado con cuatro votos a favor.")
                 .doesNotContain("Ausente", "Asistencia");
         api(200, council.secretary(), post("/api/minutes/" + minutes + "/points/1"), sent("Moda", "Por correo."));
+        assertThat(page(
+                        200,
+                        council.chair(),
+                        post("/minutes/" + minutes + "/approve").param("_confirmed", "")))
+                .contains("Acta núm. 2");
         api(200, council.chair(), post("/api/minutes/" + minutes + "/approve"), null);
     }
 

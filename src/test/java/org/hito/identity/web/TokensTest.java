@@ -351,6 +351,13 @@ class TokensTest {
         String revoke = "/people/" + owner.id() + "/tokens/" + id + "/revoke";
         mvc.perform(get("/tokens").with(as.visitor("admin")))
                 .andExpect(content().string(containsString(revoke)));
+        String named = field(create("{'name':'Tablero de ventas'}"), "id");
+        mvc.perform(post(revoke.replace(id, named)).param("_confirmed", "").with(as.visitor("admin")))
+                .andExpect(content().string(containsString("Tablero de ventas")));
+        mvc.perform(post("/me/tokens/" + named + "/revoke")
+                        .param("_confirmed", "")
+                        .with(as.visitor("director")))
+                .andExpect(content().string(not(containsString("Tablero de ventas"))));
         mvc.perform(post(revoke).param("from", "list").with(as.visitor("admin")))
                 .andExpect(redirectedUrl("/tokens"));
 

@@ -8,11 +8,13 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -76,6 +78,32 @@ class TemplateRulesTest {
         Set<String> icons = Set.copyOf(Files.readAllLines(ICONS));
 
         assertThat(matches(ICON).filter(icon -> !icons.contains(icon.text))).isEmpty();
+    }
+
+    @Test
+    void noPageOrFragmentReusesAnIdOfTheLayout() {
+        Map<Boolean, List<Found>> ids = matches(Pattern.compile("\\sid=\"([^\"]+)\""))
+                .collect(Collectors.partitioningBy(it -> it.file.equals(TEMPLATES.resolve("layout.html"))));
+        List<String> taken = ids.get(true).stream().map(Found::text).toList();
+
+        assertThat(taken).contains("ask-title");
+        assertThat(ids.get(false))
+                .filteredOn(it -> taken.contains(it.text) && !read(it.file).contains("<main"))
+                .isEmpty();
+    }
+
+    @Test
+    void theBrandLinkIsNamedByItsVisibleText() {
+        assertThat(tags(tag -> tag.contains("class=\"brand\"")))
+                .isNotEmpty()
+                .noneMatch(it -> it.text.contains("aria-label"));
+    }
+
+    @Test
+    void noTemplateBuildsAPhoneLink() {
+        assertThat(tags(tag -> tag.contains("tel:")))
+                .as("PhoneNumbers.link knows which numbers can be dialled")
+                .isEmpty();
     }
 
     private static boolean has(String tag, String attributes) {
