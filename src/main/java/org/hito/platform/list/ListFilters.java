@@ -119,7 +119,13 @@ final class ListFilters<T> {
             fields.add(sortField());
             cleared.add(url.name(ListParameters.SORT));
         }
-        return new ListView.Form(fields, url.kept(cleared), active, url.path(), clearPath);
+        return new ListView.Form(
+                fields,
+                url.kept(cleared),
+                active,
+                url.path(),
+                clearPath,
+                sortable && sorts().allMatch(it -> it.column().hasOwnCell()));
     }
 
     private static boolean isSet(ListView.Field field) {

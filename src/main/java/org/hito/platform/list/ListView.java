@@ -58,9 +58,15 @@ public record ListView<T>(
     /**
      * @param kept parameters of the page that the form does not edit
      * @param active how many filters are set
+     * @param sortedByHeadings whether the column headings offer every order
      */
     public record Form(
-            List<Field> fields, Map<String, List<String>> kept, int active, String action, String clearPath) {}
+            List<Field> fields,
+            Map<String, List<String>> kept,
+            int active,
+            String action,
+            String clearPath,
+            boolean sortedByHeadings) {}
 
     /** @param control the type of the input, or {@code select} */
     public record Field(String name, String label, String control, String value, List<Option> options) {}

@@ -113,6 +113,21 @@ class ListsTest {
         LocaleContextHolder.resetLocaleContext();
     }
 
+    @Test
+    void aColumnBelowAnotherNeedsTheSortField() {
+        RecordList<Item> list = new Lists(
+                        get("/items").buildRequest(new MockServletContext()),
+                        format,
+                        community,
+                        new StaticListableBeanFactory().getBeanProvider(ListedRecords.class))
+                .of("needs", source(3));
+        Column<Item> name = list.text("name", Item::name).sql("name");
+        list.date("date", Item::day).sql("day").below(name);
+
+        assertThat(list.addTo(new ExtendedModelMap()).form().sortedByHeadings()).isFalse();
+        assertThat(view("", source(3)).form().sortedByHeadings()).isTrue();
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
