@@ -101,7 +101,7 @@ public enum RedFlag {
     /** Hito's own choice: recording something within a month is normal. */
     public static final int DAYS_BACK = 30;
 
-    private static final String BALLOTS =
+    static final String BALLOTS =
             """
             'council.ballot-cast', 'council.ballot-changed', 'council.ballot-cast-for', 'council.ballot-changed-for', 'council.ballot-by-hand',
             'council.ballot-by-phone', 'council.secret-ballot-cast', 'council.choice-cast', 'council.choice-changed', 'council.choice-by-hand'""";

@@ -68,6 +68,25 @@ class RedFlagScanner {
             RedFlag.LATE,
             "AND e.event <> 'initiative.milestone-decided'");
 
+    /**
+     * Leaves out the payments to firms that neither vote nor contribute in the stream. It looks each payee up once, whereas
+     * {@link RedFlag#SAME_FIRM} reads all earlier ballots and pledges for each payment.
+     */
+    private static final String ONLY_RELATED_PAYEES =
+            """
+            AND (d -> 'payee' IS NULL OR (v.stream, d ->> 'payee') IN (
+              WITH paid AS MATERIALIZED (
+                SELECT p.stream, array_agg(DISTINCT audit_readable(w.data) ->> 'payee') AS payees,
+                  ARRAY(SELECT DISTINCT firm_key(coalesce(audit_readable(x.data) ->> 'institution', audit_readable(x.data) ->> 'name'))
+                    FROM audit_entry q JOIN audit_value x USING (stream, seq)
+                    WHERE q.stream = p.stream AND q.event IN ('actor.contribution-recorded', %s)) AS related
+                FROM asked a JOIN audit_entry p ON p.stream = a.stream AND p.seq > a.after AND p.seq <= a.until
+                JOIN audit_value w ON w.stream = p.stream AND w.seq = p.seq
+                WHERE p.event IN ('project.money-spent', 'actor.contribution-spent') GROUP BY p.stream)
+              SELECT paid.stream, payee FROM paid, unnest(payees) payee, firm_named(payee) named WHERE named.keys && related))
+            """
+                    .formatted(RedFlag.BALLOTS);
+
     private static final String HIDDEN =
             """
             WITH asked AS MATERIALIZED (SELECT stream, 0 AS after, seq AS until FROM portfolio_clue_looked), found AS (%s)
@@ -136,7 +155,8 @@ class RedFlagScanner {
     }
 
     private boolean scan(String rangeSql, Duration atMost) {
-        String sql = LOOK.formatted(rangeSql, found(List.of(RedFlag.values()), Map.of()));
+        String sql = LOOK.formatted(
+                rangeSql, found(List.of(RedFlag.values()), Map.of(RedFlag.SAME_FIRM, ONLY_RELATED_PAYEES)));
         long begin = System.nanoTime();
         String after = "";
         while (true) {
