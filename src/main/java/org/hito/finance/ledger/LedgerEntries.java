@@ -16,7 +16,7 @@ import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
 import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
-import org.hito.platform.SearchPatterns;
+import org.hito.platform.SearchExpressions;
 import org.hito.platform.list.SortKey;
 import org.hito.platform.list.SqlSource;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +33,8 @@ import org.springframework.util.StringUtils;
 public class LedgerEntries {
 
     /** The sums of the filtered entries in one currency, of operations or of projects. */
-    public record LedgerTotal(String currency, boolean ofProjects, BigDecimal received, BigDecimal spent) {
+    public record LedgerTotal(
+            String currency, boolean ofProjects, BigDecimal received, BigDecimal spent, long entries) {
 
         public LedgerTotal {
             received = NormalisedNumbers.number(received);
@@ -52,7 +53,11 @@ public class LedgerEntries {
 
     private static final Rows<LedgerEntry> ROW = Rows.of(LedgerEntry.class);
     private static final String NEWEST_FIRST = " ORDER BY day DESC, recorded_at DESC, id DESC";
-    private static final String CONTRIBUTOR = "(SELECT name FROM organisation_view o WHERE o.id = m.organisation)";
+    private static final String WITH_CONTRIBUTOR =
+            " LEFT JOIN (SELECT id AS organisation, name FROM organisation_view) o USING (organisation)";
+    private static final String FOUND =
+            " AND (concat_ws(' ', concept, payee, contract_number, invoice_number, budget_line, o.name) ~ ALL (:words)"
+                    + " OR abs(amount) = CAST(:amount AS numeric))";
 
     private final JdbcClient jdbc;
     private final InitiativeAccess access;
@@ -173,7 +178,9 @@ public class LedgerEntries {
         String rows = "SELECT * " + from(initiative, filter);
         return SqlSource.of(jdbc, withNames(rows), ROW)
                 .bind(it -> bind(it, initiative, filter))
-                .alwaysExact()
+                .countedBy(() -> totals(initiative, filter).stream()
+                        .mapToLong(LedgerTotal::entries)
+                        .sum())
                 .descending(SortKey.date("day"), SortKey.time("recorded_at"));
     }
 
@@ -181,16 +188,18 @@ public class LedgerEntries {
     public List<LedgerTotal> totals(@Nullable UUID initiative, LedgerFilter filter) {
         String sql =
                 """
-                SELECT currency, project IS NOT NULL AS of_projects,
+                SELECT currency, project IS NOT NULL AS of_projects, count(*) AS entries,
                   coalesce(sum(amount) FILTER (WHERE kind = 'RECEIVED'), 0) AS received,
                   coalesce(sum(amount) FILTER (WHERE kind = 'SPENT'), 0) AS spent
                 %s GROUP BY 1, 2 ORDER BY 1, 2
                 """
                         .formatted(from(initiative, filter));
-        return bind(jdbc.sql(sql), initiative, filter)
+        return RequestCache.read(new Totals(initiative, filter), () -> bind(jdbc.sql(sql), initiative, filter)
                 .query(Rows.of(LedgerTotal.class))
-                .list();
+                .list());
     }
+
+    private record Totals(@Nullable UUID initiative, LedgerFilter filter) {}
 
     private StatementSpec select(String rows) {
         return jdbc.sql(withNames(rows) + NEWEST_FIRST);
@@ -198,18 +207,19 @@ public class LedgerEntries {
 
     private static String withNames(String rows) {
         return """
-                SELECT m.*, %s AS contributor, (SELECT name FROM initiative_view i WHERE i.id = m.initiative) AS initiative_name,
+                SELECT m.*, (SELECT name FROM organisation_view o WHERE o.id = m.organisation) AS contributor,
+                  (SELECT name FROM initiative_view i WHERE i.id = m.initiative) AS initiative_name,
                   (SELECT name FROM finance_project p WHERE p.id = m.project) AS project_name,
                   (SELECT name FROM finance_action a WHERE a.id = m.action) AS action_name
                 FROM (%s) m
                 """
-                .formatted(CONTRIBUTOR, rows);
+                .formatted(rows);
     }
 
     private static String from(@Nullable UUID initiative, LedgerFilter filter) {
-        String searched = SearchPatterns.plainSql(
-                "concat_ws(' ', concept, payee, contract_number, invoice_number, budget_line, " + CONTRIBUTOR + ")");
-        return "FROM finance_movement_entered m WHERE " + (filter.listsAnnulled() ? "annulled" : "NOT annulled")
+        boolean searches = StringUtils.hasText(filter.q());
+        return "FROM finance_movement_entered m" + (searches ? WITH_CONTRIBUTOR : "") + " WHERE "
+                + (filter.listsAnnulled() ? "annulled" : "NOT annulled")
                 + (initiative == null
                         ? " AND initiative = ANY (ARRAY(" + InitiativeAccess.ALL_SEEN + "))"
                         : " AND initiative = :initiative AND (SELECT " + InitiativeAccess.READABLE
@@ -221,9 +231,7 @@ public class LedgerEntries {
                 + (filter.funds() == null ? "" : " AND (project IS NOT NULL) = :ofProjects")
                 + (filter.project() == null ? "" : " AND project = :project")
                 + (filter.contribution() == null ? "" : " AND contribution = :contribution")
-                + (StringUtils.hasText(filter.q())
-                        ? " AND (" + searched + " LIKE ALL (:words) OR abs(amount) = CAST(:amount AS numeric))"
-                        : "");
+                + (searches ? FOUND : "");
     }
 
     private StatementSpec bind(StatementSpec statement, @Nullable UUID initiative, LedgerFilter filter) {
@@ -237,6 +245,6 @@ public class LedgerEntries {
                 .param("project", filter.project())
                 .param("contribution", filter.contribution())
                 .param("amount", filter.searchedAmount())
-                .param("words", SearchPatterns.all(Objects.toString(filter.q(), "")));
+                .param("words", SearchExpressions.of(Objects.toString(filter.q(), "")));
     }
 }

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -44,6 +45,7 @@ public final class SqlSource<T> extends ListSource<T> {
     private boolean descending;
     private String counted;
     private boolean alwaysExact;
+    private @Nullable LongSupplier knownCount;
 
     private SqlSource(JdbcClient jdbc, String select, RowMapper<T> mapper) {
         this.jdbc = jdbc;
@@ -84,6 +86,12 @@ public final class SqlSource<T> extends ListSource<T> {
     /** A query for the same rows without costly joins. It counts them when nothing is filtered or summed. */
     public SqlSource<T> countedBy(String cheaperSelect) {
         counted = cheaperSelect;
+        return this;
+    }
+
+    /** The same for a page that already computes the number of rows, such as with its own totals. */
+    public SqlSource<T> countedBy(LongSupplier count) {
+        knownCount = count;
         return this;
     }
 
@@ -189,6 +197,9 @@ public final class SqlSource<T> extends ListSource<T> {
     <C> ListSummary summarize(ListQuery<C> query, boolean askedExact) {
         boolean exact = askedExact || alwaysExact;
         List<Column<C>> summed = query.totalled();
+        if (knownCount != null && !query.narrows() && summed.isEmpty()) {
+            return new ListSummary(knownCount.getAsLong(), true, Map.of());
+        }
         Map<String, Object> parameters = new HashMap<>();
         StringBuilder values = new StringBuilder("1 AS one");
         StringBuilder sums = new StringBuilder("count(*) AS matches");
