@@ -20,12 +20,10 @@ final class Caller {
 
     /** @param bearer the caller's credentials, or empty for none */
     Caller(Server server, String bearer) {
-        
+
         this.base = "http://127.0.0.1:" + server.port;
         this.bearer = bearer;
     }
-
-    
 
     String get(String path) throws IOException, InterruptedException {
         return send(request(path).GET());

@@ -22,7 +22,8 @@ final class Completions {
 
     private static final JsonMapper JSON = new JsonMapper();
     private static final int WARM = 20;
-    private static final int TURNS = 41; private static final Duration PATIENCE = Duration.ofSeconds(18);
+    private static final int TURNS = 41;
+    private static final Duration PATIENCE = Duration.ofSeconds(18);
     private static final int EACH = 5;
     private static final String TWO_SHORT =
             "{\"variables\":{\"first\":{\"value\":\"one\",\"type\":\"String\"},\"second\":{\"value\":\"two\",\"type\":\"String\"}}}";
@@ -43,7 +44,9 @@ final class Completions {
         ExecutorService threads = Executors.newFixedThreadPool(clients);
         try {
             double[] medians = Turns.medians(
-                    WARM, TURNS, PATIENCE,
+                    WARM,
+                    TURNS,
+                    PATIENCE,
                     List.of(
                             () -> inHito(threads, clients, hito, ready::next),
                             () -> inEngine(threads, clients, small),

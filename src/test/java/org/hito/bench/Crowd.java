@@ -14,18 +14,16 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 
 /** Simulates many concurrent users who open pages without pausing. */
 final class Crowd {
 
     private static final int PEOPLE = 50;
-    
+
     /** The JIT compiler optimises hot code for some minutes, whereas a real server runs for weeks. */
     private static final Duration WARM = Duration.ofSeconds(45);
 
     private static final Duration LONG = Duration.ofSeconds(20);
-    
 
     /** The number of concurrent sign-ins. A password check takes a tenth of a second on one core. */
     private static final int DOORS = 4;
@@ -49,15 +47,17 @@ final class Crowd {
     private Crowd() {}
 
     /** With few users, so that the JIT compiler gets a share of the cores. */
-static void warm(Server server) throws Exception { open(visits(server, 2), WARM); }
+    static void warm(Server server) throws Exception {
+        open(visits(server, 2), WARM);
+    }
 
-static void measure(Table table, Server server) throws Exception {
-List<Visit> visits = visits(server, PEOPLE);
-long begin = System.nanoTime();
-double[] took = open(visits, LONG);
-double rate = took.length * 1e9 / (System.nanoTime() - begin);
+    static void measure(Table table, Server server) throws Exception {
+        List<Visit> visits = visits(server, PEOPLE);
+        long begin = System.nanoTime();
+        double[] took = open(visits, LONG);
+        double rate = took.length * 1e9 / (System.nanoTime() - begin);
         long resident = server.resident();
-        
+
         table.note(String.format(
                 Locale.ROOT,
                 "%d people at once without pauses: %s, median %s a page, %d MiB resident.",
@@ -65,7 +65,7 @@ double rate = took.length * 1e9 / (System.nanoTime() - begin);
                 Row.aSecond(rate),
                 Row.millis(Row.median(took)),
                 resident));
-        }
+    }
 
     private static List<Visit> visits(Server server, int people) throws Exception {
         String initiative = Pages.initiative(new Person(server, "director"));
@@ -110,7 +110,7 @@ double rate = took.length * 1e9 / (System.nanoTime() - begin);
     }
 
     /** Returns the time of each page in nanoseconds. */
-private static double[] open(List<Visit> visits, Duration time) throws Exception {
+    private static double[] open(List<Visit> visits, Duration time) throws Exception {
         Queue<Double> took = new ConcurrentLinkedQueue<>();
         long end = System.nanoTime() + time.toNanos();
         ExecutorService threads = Executors.newFixedThreadPool(visits.size());
@@ -123,7 +123,6 @@ private static double[] open(List<Visit> visits, Duration time) throws Exception
                 work.add(() -> {
                     while (System.nanoTime() < end) {
                         took.add(visit.person.open(visit.paths.get(choice.nextInt(visit.paths.size()))));
-                        
                     }
                     return null;
                 });
@@ -136,6 +135,4 @@ private static double[] open(List<Visit> visits, Duration time) throws Exception
         }
         return took.stream().mapToDouble(it -> it).toArray();
     }
-
-    
 }

@@ -1,28 +1,29 @@
 package org.hito.bench;
 
-import org.hito.journey.ImportedLedgers;
-import org.awaitility.Awaitility;
-import org.hito.bench.data.GrowingPages;
-import org.hito.bench.rest.EngineRest;
-import org.hito.platform.database.TestServer;
-import org.junit.jupiter.api.Timeout;
-import org.springframework.jdbc.datasource.SingleConnectionDataSource;
-import java.util.concurrent.TimeUnit;
-import org.springframework.jdbc.core.JdbcTemplate;
-import org.hito.platform.database.ServedDatabase;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
-import java.sql.Connection;
-import java.util.regex.Pattern;import java.util.stream.Stream;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.hito.bench.data.EnlargeFolder;
+import org.hito.bench.data.GrowingPages;
+import org.hito.bench.rest.EngineRest;
+import org.hito.journey.ImportedLedgers;
+import org.hito.platform.database.ServedDatabase;
+import org.hito.platform.database.TestServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.util.FileSystemUtils;
 
 /**
@@ -30,99 +31,121 @@ import org.springframework.util.FileSystemUtils;
  * demonstration, and every part starts from a copy of it. Servers run in separate processes.
  */
 class HitoBench {
-private static final Path FOLDER = Path.of("target", "bench").toAbsolutePath();
-private static final Path DEMONSTRATION = FOLDER.resolve("demonstration");
+    private static final Path FOLDER = Path.of("target", "bench").toAbsolutePath();
+    private static final Path DEMONSTRATION = FOLDER.resolve("demonstration");
 
-/** Copies of the demonstration's six initiatives. The default is ten times a large chamber. */
-private static final int TIMES = Integer.getInteger("hito.bench.times", 34);
+    /** Copies of the demonstration's six initiatives. The default is ten times a large chamber. */
+    private static final int TIMES = Integer.getInteger("hito.bench.times", 34);
 
-private static final int ENTRIES_PER_COPY = 1_470;
+    private static final int ENTRIES_PER_COPY = 1_470;
 
-/** Selects the parts by name. */
-private static final Pattern SELECTED = Pattern.compile(System.getProperty("hito.bench.only", ""), Pattern.CASE_INSENSITIVE);
+    /** Selects the parts by name. */
+    private static final Pattern SELECTED =
+            Pattern.compile(System.getProperty("hito.bench.only", ""), Pattern.CASE_INSENSITIVE);
 
-private static final Table RESULTS = new Table(Path.of("target", "bench.md"));
+    private static final Table RESULTS = new Table(Path.of("target", "bench.md"));
 
-@BeforeAll
-static void createDemonstration() throws Exception {
-removeData();
-Files.createDirectories(FOLDER);
-release(DEMONSTRATION).close();
-}
+    @BeforeAll
+    static void createDemonstration() throws Exception {
+        removeData();
+        Files.createDirectories(FOLDER);
+        release(DEMONSTRATION).close();
+    }
 
-@AfterAll
-static void removeData() throws IOException { FileSystemUtils.deleteRecursively(FOLDER); }
+    @AfterAll
+    static void removeData() throws IOException {
+        FileSystemUtils.deleteRecursively(FOLDER);
+    }
 
-@Test
-@Timeout(value = 3, unit = TimeUnit.HOURS)
-void largeChamber() throws Exception {
-assumeTrue(selected("slowest") || selected("people"));
-Path data = copyOfDemonstration("large");
-try (Server server = Server.hito(data)) { new ImportedLedgers(server.port).add(ENTRIES_PER_COPY); }
-EnlargeFolder.enlarge(data, TIMES);
-long checkpoints = checkpoints(data);
-try (Server server = Server.hito(data); Connection superuser = new ServedDatabase(data).superuser(TestServer.DATABASE)) {
-JdbcTemplate jdbc = new JdbcTemplate(new SingleConnectionDataSource(superuser, true));
-RESULTS.note(size(jdbc));
-Crowd.warm(server);
-// after its start, the server verifies the new audit entries and scans them for red flags
-Awaitility.await().atMost(Duration.ofMinutes(20)).until(() -> checkpoints(data) > checkpoints);
-Quiet.await(data);
-if (selected("slowest")) { new SlowestPage(server).measure(RESULTS, GrowingPages.in(jdbc)); }
-if (selected("people")) { Crowd.measure(RESULTS, server); }
-}
-}
+    @Test
+    @Timeout(value = 3, unit = TimeUnit.HOURS)
+    void largeChamber() throws Exception {
+        assumeTrue(selected("slowest") || selected("people"));
+        Path data = copyOfDemonstration("large");
+        try (Server server = Server.hito(data)) {
+            new ImportedLedgers(server.port).add(ENTRIES_PER_COPY);
+        }
+        EnlargeFolder.enlarge(data, TIMES);
+        long checkpoints = checkpoints(data);
+        try (Server server = Server.hito(data);
+                Connection superuser = new ServedDatabase(data).superuser(TestServer.DATABASE)) {
+            JdbcTemplate jdbc = new JdbcTemplate(new SingleConnectionDataSource(superuser, true));
+            RESULTS.note(size(jdbc));
+            Crowd.warm(server);
+            // after its start, the server verifies the new audit entries and scans them for red flags
+            Awaitility.await().atMost(Duration.ofMinutes(20)).until(() -> checkpoints(data) > checkpoints);
+            Quiet.await(data);
+            if (selected("slowest")) {
+                new SlowestPage(server).measure(RESULTS, GrowingPages.in(jdbc));
+            }
+            if (selected("people")) {
+                Crowd.measure(RESULTS, server);
+            }
+        }
+    }
 
-@Test
-@Timeout(value = 1, unit = TimeUnit.HOURS)
-void demonstration() throws Exception {
-assumeTrue(selected("release") || selected("engine") || selected("starts"));
-Path data = copyOfDemonstration("current");
-try (Server current = Server.hito(data)) {
-if (selected("release")) {
-try (Server released = release(copyOfDemonstration("released"))) { new LastRelease(current, released).measure(RESULTS); }
-}
-if (selected("engine")) {
-try (Server engine = bareEngine(data)) {
-Completions completions = new Completions(current, engine);
-completions.measure(RESULTS, 4);
-completions.measure(RESULTS, 1);
-}
-}
-}
-if (selected("starts")) { Starts.measure(RESULTS, data); }
-}
+    @Test
+    @Timeout(value = 1, unit = TimeUnit.HOURS)
+    void demonstration() throws Exception {
+        assumeTrue(selected("release") || selected("engine") || selected("starts"));
+        Path data = copyOfDemonstration("current");
+        try (Server current = Server.hito(data)) {
+            if (selected("release")) {
+                try (Server released = release(copyOfDemonstration("released"))) {
+                    new LastRelease(current, released).measure(RESULTS);
+                }
+            }
+            if (selected("engine")) {
+                try (Server engine = bareEngine(data)) {
+                    Completions completions = new Completions(current, engine);
+                    completions.measure(RESULTS, 4);
+                    completions.measure(RESULTS, 1);
+                }
+            }
+        }
+        if (selected("starts")) {
+            Starts.measure(RESULTS, data);
+        }
+    }
 
-private static boolean selected(String part) { return SELECTED.matcher(part).find(); }
+    private static boolean selected(String part) {
+        return SELECTED.matcher(part).find();
+    }
 
-private static Path copyOfDemonstration(String name) throws IOException {
-Server.copyData(DEMONSTRATION, FOLDER.resolve(name));
-return FOLDER.resolve(name);
-}
+    private static Path copyOfDemonstration(String name) throws IOException {
+        Server.copyData(DEMONSTRATION, FOLDER.resolve(name));
+        return FOLDER.resolve(name);
+    }
 
-private static Server release(Path data) throws Exception {
-// start.sh expects this file name
-Path jar = FOLDER.resolve("hito.jar");
-if (!Files.exists(jar)) { Files.copy(ReleasedJar.find(), jar); }
-return Server.service(jar, FOLDER.resolve("ready"), data, List.of());
-}
+    private static Server release(Path data) throws Exception {
+        // start.sh expects this file name
+        Path jar = FOLDER.resolve("hito.jar");
+        if (!Files.exists(jar)) {
+            Files.copy(ReleasedJar.find(), jar);
+        }
+        return Server.service(jar, FOLDER.resolve("ready"), data, List.of());
+    }
 
-/** It gets a database on Hito's PostgreSQL, so that neither side has a better server. */
-private static Server bareEngine(Path data) throws Exception {
-ServedDatabase served = new ServedDatabase(data);
-served.make("engine");
-return Server.of(EngineRest.class, "/engine", FOLDER.resolve("engine.log"), served.address("engine"));
-}
+    /** It gets a database on Hito's PostgreSQL, so that neither side has a better server. */
+    private static Server bareEngine(Path data) throws Exception {
+        ServedDatabase served = new ServedDatabase(data);
+        served.make("engine");
+        return Server.of(EngineRest.class, "/engine", FOLDER.resolve("engine.log"), served.address("engine"));
+    }
 
-private static String size(JdbcTemplate jdbc) {
-return jdbc.queryForObject("""
+    private static String size(JdbcTemplate jdbc) {
+        return jdbc.queryForObject(
+                """
                 SELECT format('Large chamber: %s initiatives, %s ledger entries, %s organisations, %s audit entries, %s.',
                   (SELECT count(*) FROM initiative), (SELECT count(*) FROM finance_movement), (SELECT count(*) FROM organisation),
                   (SELECT count(*) FROM audit_entry), pg_size_pretty(pg_database_size(current_database())))
-                """, String.class);
-}
+                """,
+                String.class);
+    }
 
-private static long checkpoints(Path data) throws IOException {
-try (Stream<Path> files = Files.list(data.resolve("checkpoints"))) { return files.filter(it -> it.toString().endsWith(".json")).count(); }
-}
+    private static long checkpoints(Path data) throws IOException {
+        try (Stream<Path> files = Files.list(data.resolve("checkpoints"))) {
+            return files.filter(it -> it.toString().endsWith(".json")).count();
+        }
+    }
 }

@@ -1,58 +1,68 @@
 package org.hito.bench;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
 import org.hito.bench.Row.Aim;
 import org.hito.journey.ReadyTasks;
 import org.hito.journey.ReadyTasks.Ready;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.springframework.util.FileSystemUtils;
 
 /** Compares the main pages and task completion with the last release, on copies of the same data. */
 final class LastRelease {
-private static final Aim AIM = Aim.atMost(1.1);
-private static final int MOST_TURNS = 101;
+    private static final Aim AIM = Aim.atMost(1.1);
+    private static final int MOST_TURNS = 101;
 
-/** The times are fixed, so that a slow machine makes fewer turns instead of a longer run. */
-private static final Duration WARM_UP = Duration.ofSeconds(50);
+    /** The times are fixed, so that a slow machine makes fewer turns instead of a longer run. */
+    private static final Duration WARM_UP = Duration.ofSeconds(50);
 
-private static final Duration PER_PAGE = Duration.ofSeconds(6);
-private static final Duration PER_FORM = Duration.ofSeconds(20);
+    private static final Duration PER_PAGE = Duration.ofSeconds(6);
+    private static final Duration PER_FORM = Duration.ofSeconds(20);
 
-private final Server current;
-private final Server released;
+    private final Server current;
+    private final Server released;
 
-LastRelease(Server current, Server released) { this.current = current; this.released = released; }
+    LastRelease(Server current, Server released) {
+        this.current = current;
+        this.released = released;
+    }
 
-void measure(Table table) throws Exception {
-Map<String, List<Turns.Work>> pages = new LinkedHashMap<>();
-for (Pages.Page page : Pages.mainPages(new Person(released, "director"))) {
-Person now = new Person(current, page.by());
-Person before = new Person(released, page.by());
-pages.put(page.name(), List.of(() -> now.open(page.path()), () -> before.open(page.path())));
-}
-Turns.medians(0, MOST_TURNS, WARM_UP, pages.values().stream().flatMap(List::stream).toList());
-for (var page : pages.entrySet()) { table.add(compare(page.getKey(), PER_PAGE, page.getValue().get(0), page.getValue().get(1))); }
-table.add(completions("completion, small form", ReadyTasks::next));
-table.add(completions("completion, large form", ReadyTasks::withLongForm));
-}
+    void measure(Table table) throws Exception {
+        Map<String, List<Turns.Work>> pages = new LinkedHashMap<>();
+        for (Pages.Page page : Pages.mainPages(new Person(released, "director"))) {
+            Person now = new Person(current, page.by());
+            Person before = new Person(released, page.by());
+            pages.put(page.name(), List.of(() -> now.open(page.path()), () -> before.open(page.path())));
+        }
+        Turns.medians(
+                0,
+                MOST_TURNS,
+                WARM_UP,
+                pages.values().stream().flatMap(List::stream).toList());
+        for (var page : pages.entrySet()) {
+            table.add(compare(
+                    page.getKey(),
+                    PER_PAGE,
+                    page.getValue().get(0),
+                    page.getValue().get(1)));
+        }
+        table.add(completions("completion, small form", ReadyTasks::next));
+        table.add(completions("completion, large form", ReadyTasks::withLongForm));
+    }
 
-private Row completions(String name, Function<ReadyTasks, Ready> form) throws Exception {
-ExecutorService thread = Executors.newSingleThreadExecutor();
-try { return compare(name, PER_FORM, completing(thread, current, form), completing(thread, released, form)); } finally { thread.shutdown(); }
-}
+    private Row completions(String name, Function<ReadyTasks, Ready> form) throws Exception {
+        ExecutorService thread = Executors.newSingleThreadExecutor();
+        try {
+            return compare(name, PER_FORM, completing(thread, current, form), completing(thread, released, form));
+        } finally {
+            thread.shutdown();
+        }
+    }
 
-/** Measures nanoseconds per completion. */
+    /** Measures nanoseconds per completion. */
     private static Turns.Work completing(ExecutorService thread, Server server, Function<ReadyTasks, Ready> form) {
         ReadyTasks ready = new ReadyTasks(server.port);
         Caller caller = new Caller(server, ready.bearer());
@@ -61,7 +71,13 @@ try { return compare(name, PER_FORM, completing(thread, current, form), completi
 
     /** Each version is measured twice per turn, so that both get the same warm-up; the release's two results give the A/A control. */
     private static Row compare(String name, Duration time, Turns.Work now, Turns.Work before) throws Exception {
-double[] medians = Turns.atOnePace(MOST_TURNS, time, List.of(now, before, now, before));
-return Row.of(name + " / release", (medians[0] + medians[2]) / 2, (medians[1] + medians[3]) / 2, Row::millis, AIM, medians[3] / medians[1]);
+        double[] medians = Turns.atOnePace(MOST_TURNS, time, List.of(now, before, now, before));
+        return Row.of(
+                name + " / release",
+                (medians[0] + medians[2]) / 2,
+                (medians[1] + medians[3]) / 2,
+                Row::millis,
+                AIM,
+                medians[3] / medians[1]);
     }
 }

@@ -2,13 +2,9 @@ package org.hito.bench;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.hito.bench.Row.Aim;
 
 /** The pages that people open most. */
 final class Pages {
@@ -45,6 +41,4 @@ final class Pages {
         }
         return "/initiatives/" + link.group(1);
     }
-
-    
 }

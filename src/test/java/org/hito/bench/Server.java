@@ -18,7 +18,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.hito.platform.database.ServedDatabase;
 import org.hito.testing.ChildJvm;
 
 /** A server in a separate process, on a free loopback port. It is stopped as an operator would stop it. */
@@ -74,8 +73,6 @@ final class Server implements AutoCloseable {
         }
     }
 
-    
-
     static Server hito(Path data) throws IOException, InterruptedException {
         return service(JAR, READY, data, List.of());
     }
@@ -85,8 +82,6 @@ final class Server implements AutoCloseable {
             throws IOException, InterruptedException {
         return hito(List.of("env", "HITO_JAR=" + jar, "HITO_READY=" + ready, "sh", START.toString()), data, settings);
     }
-
-    
 
     /** With JVM options that make the start cheap, for tests that measure nothing. */
     static Server quickJar(Path jar, Path data, List<String> settings) throws IOException, InterruptedException {

@@ -1,8 +1,6 @@
 package org.hito.bench;
 
-import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import org.hito.bench.Row.Aim;
 import org.hito.bench.bare.BareStarter;
 
@@ -12,18 +10,23 @@ import org.hito.bench.bare.BareStarter;
  */
 final class Starts {
 
-    
-
     private Starts() {}
 
     static void measure(Table table, Path data) throws Exception {
         Path bare = data.resolveSibling("bare");
         // the first start creates its database
-bare(bare);
-double before = bare(bare);
-double hito = start(Server.hito(data));
-double after = bare(bare);
-table.add(Row.of("start of the service / bare starter", hito, (before + after) / 2, Row::seconds, Aim.atMost(1.5), after / before)); }
+        bare(bare);
+        double before = bare(bare);
+        double hito = start(Server.hito(data));
+        double after = bare(bare);
+        table.add(Row.of(
+                "start of the service / bare starter",
+                hito,
+                (before + after) / 2,
+                Row::seconds,
+                Aim.atMost(1.5),
+                after / before));
+    }
 
     private static double start(Server server) {
         try (server) {

@@ -1,7 +1,5 @@
 package org.hito.bench;
 
-import org.hito.testing.Depth;
-import org.hito.testing.AtDepth;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -11,7 +9,9 @@ import org.hito.identity.People;
 import org.hito.initiative.document.UploadDocument;
 import org.hito.platform.ActingUser;
 import org.hito.platform.CurrentUser;
+import org.hito.testing.AtDepth;
 import org.hito.testing.DemoTest;
+import org.hito.testing.Depth;
 import org.hito.testing.OwnContext;
 import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.task.CompleteTask;
@@ -29,7 +29,8 @@ import tools.jackson.databind.node.ObjectNode;
  * Counts the SQL round trips of completing a task and of casting a ballot. The limits are exact, so one more round trip
  * fails the test.
  */
-@DemoTest @AtDepth(Depth.THOROUGH)
+@DemoTest
+@AtDepth(Depth.THOROUGH)
 @Import(RoundTrips.class)
 @OwnContext("counts round trips in the data source")
 class TaskRoundTripsIT {

@@ -19,8 +19,6 @@ final class Turns {
         double measure() throws Exception;
     }
 
-    
-
     /** The time limit. Slower work gets fewer turns. */
     private static final Duration PATIENCE = Duration.ofSeconds(90);
 
@@ -35,14 +33,16 @@ final class Turns {
 
     /** @param patience the time after which no more turns begin */
     static double[] medians(int warm, int turns, Duration patience, List<Work> all) throws Exception {
-        round(warm, 1, patience, all); return medians(round(turns, FEWEST, patience, all));
+        round(warm, 1, patience, all);
+        return medians(round(turns, FEWEST, patience, all));
     }
 
     /**
      * Returns the median of each piece of work, corrected for the machine's speed, which varies more between turns than the
      * sides differ within one.
      */
-    static double[] atOnePace(int turns, Duration patience, List<Work> all) throws Exception { List<double[]> seen = round(turns, FEWEST, patience, all);
+    static double[] atOnePace(int turns, Duration patience, List<Work> all) throws Exception {
+        List<double[]> seen = round(turns, FEWEST, patience, all);
         double usual = Row.median(seen.stream().mapToDouble(Turns::pace).toArray());
         return medians(seen.stream()
                 .map(turn ->
@@ -61,15 +61,14 @@ final class Turns {
                 .toArray();
     }
 
-    private static List<double[]> round(int turns, int fewest, Duration patience,  List<Work> all)
-            throws Exception {
+    private static List<double[]> round(int turns, int fewest, Duration patience, List<Work> all) throws Exception {
         List<double[]> seen = new ArrayList<>();
         List<Integer> order =
                 new ArrayList<>(IntStream.range(0, all.size()).boxed().toList());
         Random chance = new Random(turns);
         long end = System.nanoTime() + patience.toNanos();
         while (seen.size() < turns && (seen.size() < fewest || System.nanoTime() < end)) {
-            
+
             double[] turn = new double[all.size()];
             // work is a fifth faster after other work on the same server, so the order is shuffled
             Collections.shuffle(order, chance);

@@ -3,15 +3,11 @@ package org.hito.browser;
 import com.google.gson.JsonObject;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
-import com.microsoft.playwright.BrowserType.LaunchOptions;
 import com.microsoft.playwright.CDPSession;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.options.Cookie;
 import com.microsoft.playwright.options.LoadState;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Measures the bytes transferred until a page has finished loading, including headers. */
@@ -24,8 +20,6 @@ final class PageWeight {
     record Bytes(long cold, long warm) {}
 
     private PageWeight() {}
-
-    
 
     /** Measures with an empty cache, in a browser that is already running. */
     static Bytes of(Browser browser, List<Cookie> cookies, String address) {

@@ -12,10 +12,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.hito.audit.AuditLogLinks;
 import org.hito.audit.commit.CheckpointKey;
-import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyIn;
 import org.postgresql.copy.CopyManager;
@@ -33,8 +31,6 @@ public final class LargeData {
 
     /** Above this many copies, it is faster to drop and rebuild the indexes. */
     private static final int MANY = 20;
-
-    
 
     /** Shorter texts have no digest. */
     private static final int SEALED = 40;
@@ -67,10 +63,14 @@ public final class LargeData {
     }
 
     private void grow(Path data) throws SQLException, IOException {
-List<Line> all = new ArrayList<>();
-for (Table table : Catalogue.read(database)) { if (!table.isOneOf(CopiedAuditLog.TABLES)) { all.addAll(read(table)); } }
-DependentRows dependentRows = DependentRows.ofAll(all);
-List<Line> lines = dependentRows.lines();
+        List<Line> all = new ArrayList<>();
+        for (Table table : Catalogue.read(database)) {
+            if (!table.isOneOf(CopiedAuditLog.TABLES)) {
+                all.addAll(read(table));
+            }
+        }
+        DependentRows dependentRows = DependentRows.ofAll(all);
+        List<Line> lines = dependentRows.lines();
         Words words = new Words(dependentRows.ids());
         Distinct distinct = new Distinct(lines);
         words.add(names(lines));
@@ -83,18 +83,18 @@ List<Line> lines = dependentRows.lines();
         try (Statement statement = database.createStatement()) {
             statement.execute("SET LOCAL session_replication_role = replica");
             // a running application may be indexing entries, and it locks this table first
-                statement.execute("LOCK TABLE audit_word_until");
+            statement.execute("LOCK TABLE audit_word_until");
             List<String> indexes = copies > MANY ? Indexes.drop(database) : List.of();
             for (Map.Entry<Table, List<Text>> table : tables.entrySet()) {
                 write(table.getKey(), table.getValue());
             }
-            
-                CheckpointKey key = CheckpointKey.readOrCreate(CheckpointKey.file(data));
-                new CopiedAuditLog(database, words, distinct, copies, key).write();
-                statement.execute("UPDATE council_minutes_series s SET last = greatest(last, "
-                        + "(SELECT max(number) FROM council_minutes m WHERE m.body = s.body))");
-                statement.execute("SELECT setval(quote_ident(sequencename), last_value * " + (copies + 1)
-                        + ") FROM pg_sequences WHERE schemaname = 'public' AND last_value IS NOT NULL");
+
+            CheckpointKey key = CheckpointKey.readOrCreate(CheckpointKey.file(data));
+            new CopiedAuditLog(database, words, distinct, copies, key).write();
+            statement.execute("UPDATE council_minutes_series s SET last = greatest(last, "
+                    + "(SELECT max(number) FROM council_minutes m WHERE m.body = s.body))");
+            statement.execute("SELECT setval(quote_ident(sequencename), last_value * " + (copies + 1)
+                    + ") FROM pg_sequences WHERE schemaname = 'public' AND last_value IS NOT NULL");
             for (String index : indexes) {
                 statement.execute(index);
             }

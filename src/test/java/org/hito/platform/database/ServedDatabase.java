@@ -27,8 +27,6 @@ public final class ServedDatabase {
         return url(name) + "?user=" + PostgresServer.SUPERUSER + "&password=" + password();
     }
 
-    
-
     /** Creates an empty database on the same server, unless one with that name exists. */
     public void make(String name) throws SQLException, IOException {
         try (Connection superuser = superuser("postgres");
@@ -42,7 +40,7 @@ public final class ServedDatabase {
     }
 
     /** Returns the settings with which another instance can use the database. */
-public List<String> settings() throws IOException {
+    public List<String> settings() throws IOException {
         EmbeddedDatabasePasswords embeddedDatabasePasswords =
                 EmbeddedDatabasePasswords.readOrCreate(folder.resolve("passwords.properties"));
         return List.of(
